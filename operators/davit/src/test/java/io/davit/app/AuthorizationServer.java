@@ -10,6 +10,8 @@ import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,6 +76,7 @@ final class AuthorizationServer implements AutoCloseable {
     private final Tomcat tomcat = new Tomcat();
     private final List<String> idTokenGrants = new CopyOnWriteArrayList<>();
     private volatile Consumer<JwtClaimsSet.Builder> claims = _ -> {};
+    private volatile String unavailablePath = "";
     private volatile String lastAuthorization = "";
 
     AuthorizationServer(Path directory) throws IOException, LifecycleException {
@@ -87,7 +90,14 @@ final class AuthorizationServer implements AutoCloseable {
         Tomcat.addServlet(context, "none", new HttpServlet() {}).addMapping("/");
         FilterDef filter = new FilterDef();
         filter.setFilterName("security");
-        filter.setFilter(beans.getBean("springSecurityFilterChain", Filter.class));
+        Filter security = beans.getBean("springSecurityFilterChain", Filter.class);
+        filter.setFilter((request, response, chain) -> {
+            if (((HttpServletRequest) request).getRequestURI().equals(unavailablePath)) {
+                ((HttpServletResponse) response).sendError(503);
+            } else {
+                security.doFilter(request, response, chain);
+            }
+        });
         context.addFilterDef(filter);
         FilterMap everything = new FilterMap();
         everything.setFilterName("security");
@@ -112,6 +122,11 @@ final class AuthorizationServer implements AutoCloseable {
     /** Changes the claims of ID tokens from now on. */
     void customize(Consumer<JwtClaimsSet.Builder> customizer) {
         claims = customizer;
+    }
+
+    /** Responds with 503 at a path from now on; empty for none. */
+    void failAt(String path) {
+        unavailablePath = path;
     }
 
     /** Returns the grant type of each ID token that was issued. */

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +150,34 @@ class ConsoleLoginInBrowserTest {
         }
     }
 
+    /** The issuer denies {@code offline_access}, and issues no refresh token to a public client. */
+    @Test
+    void renewsALoginWithoutARefreshTokenAtTheIssuer() {
+        try (RunningConsole console = new RunningConsole(
+                "--kubeconfig=" + authority.resolveSibling("data/kubeconfig"),
+                "--oidc-issuer-url=" + issuer.url(),
+                "--oidc-client-id=public",
+                "--oidc-scopes=offline_access",
+                "--oidc-ca-file=" + authority)) {
+            issuer.register("public", "", console.url());
+            issuer.idTokenGrants().clear();
+            issuer.customize(claims -> claims.audience(List.of("public", "davit"))
+                    .expiresAt(Instant.now().plusSeconds(issuer.idTokenGrants().size() == 1 ? 30 : 600)));
+            browser.open(console.url() + "#/list/configmaps?ns=default");
+
+            browser.click("button", BUTTON);
+            awaitElement("#username");
+            enterPassword();
+
+            Await.atMost(Duration.ofMinutes(2))
+                    .until(() -> issuer.idTokenGrants().size() == 2);
+            awaitElement(".table");
+            browser.see(".table tr", "theme");
+            assertThat(issuer.idTokenGrants()).containsOnly("authorization_code");
+            browser.open("about:blank");
+        }
+    }
+
     @Test
     void showsWhyALoginFailedAndOffersTheOtherMethods() {
         issuer.customize(claims -> claims.claim("groups", 7));
@@ -176,6 +205,18 @@ class ConsoleLoginInBrowserTest {
 
     private static void signIn() {
         navigate(() -> browser.click("button", BUTTON));
+        enterPassword();
+    }
+
+    /** Waits across any number of redirects. */
+    private static void awaitElement(String selector) {
+        Await.atMost(Duration.ofMinutes(1))
+                .ignoreException(IllegalStateException.class)
+                .until(() -> browser.run("return !!document.querySelector(arguments[0])", selector)
+                        .asBoolean());
+    }
+
+    private static void enterPassword() {
         browser.click("#username", "");
         browser.press("jane");
         browser.click("#password", "");

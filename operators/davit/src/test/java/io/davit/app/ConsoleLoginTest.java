@@ -18,6 +18,7 @@ import io.davit.pki.ClientTls;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
+import io.davit.registry.request.Caller;
 import io.davit.storage.Store;
 import io.davit.storage.memory.MemoryStore;
 import java.net.CookieManager;
@@ -35,7 +36,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -85,10 +88,7 @@ class ConsoleLoginTest {
         issuer = new AuthorizationServer(directory);
         users = ReloadingJwtAuthenticator.follow(ConsoleLoginTest::configuration, CLOCK);
         store = MemoryStore.create();
-        server = DavitServer.start(Console.addTo(
-                DavitServerOptions.of(store, KEYRING).withAuthenticators(List.of(users)),
-                (_, _, visitor) -> Json.object().put("user", visitor.caller().name()),
-                new CurrentProvider()));
+        server = startServer();
         issuer.register("console", AuthorizationServer.SECRET, server.url() + Console.PATH);
         issuer.register("public", "", server.url() + Console.PATH);
         atConsole = HttpClient.newBuilder()
@@ -102,6 +102,13 @@ class ConsoleLoginTest {
         kubeconfig = Files.writeString(
                 directory.resolve("kubeconfig"), server.kubeconfig().text());
         signInAtTheIssuer();
+    }
+
+    private static DavitServer startServer() {
+        return DavitServer.start(Console.addTo(
+                DavitServerOptions.of(store, KEYRING).withClock(CLOCK).withAuthenticators(List.of(users)),
+                (_, _, visitor) -> Json.object().put("user", visitor.caller().name()),
+                new CurrentProvider()));
     }
 
     @AfterAll
@@ -118,6 +125,7 @@ class ConsoleLoginTest {
     void reset() {
         ahead = Duration.ZERO;
         isIssuerConfigured = true;
+        issuer.failAt("");
         console = server.url();
         useClient("console", AuthorizationServer.SECRET);
         idTokens(_ -> {});
@@ -156,6 +164,73 @@ class ConsoleLoginTest {
         }
 
         assertThat(issuer.idTokenGrants()).containsExactly("authorization_code", "refresh_token", "refresh_token");
+    }
+
+    @Test
+    void serversShareLoginsAndRefreshOnlyOnce() {
+        try (DavitServer other = startServer()) {
+            Attempt attempt = attempt();
+            console = other.url();
+            String[] session = session(complete(attempt.pending, attempt.response));
+            ahead = TOKEN_LIFETIME;
+
+            List<CompletableFuture<HttpResponse<String>>> requests = new ArrayList<>();
+            for (DavitServer each : List.of(server, other, server, other)) {
+                console = each.url();
+                requests.add(atConsole.sendAsync(request("POST", WHO_AM_I, session), BodyHandlers.ofString()));
+            }
+
+            assertThat(requests)
+                    .allSatisfy(each -> assertThat(each.join().body()).contains("acme:jane"));
+            assertThat(issuer.idTokenGrants()).containsExactly("authorization_code", "refresh_token");
+            send("DELETE", "/console/session", session);
+            console = server.url();
+            assertEnded(session);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/oauth2/token", "/.well-known/openid-configuration"})
+    void aSessionOutlastsAnOutageOfTheIssuer(String path) {
+        String[] session = signIn();
+        issuer.failAt(path);
+        ahead = TOKEN_LIFETIME;
+
+        assertThat(message(send("POST", WHO_AM_I, session), 503)).contains("503");
+        assertThat(send("GET", "/console/session", session).body()).contains("\"signedIn\":true");
+
+        issuer.failAt("");
+        ahead = ahead.plusSeconds(3);
+        assertThat(send("POST", WHO_AM_I, session).body()).contains("acme:jane");
+    }
+
+    @Test
+    void requestsOfflineAccessWithConsentAndDoesWithoutIfItIsDenied() {
+        provider = new OidcProvider(
+                new OidcSettings(issuer.url(), "console", AuthorizationServer.SECRET, List.of("offline_access"), false),
+                users::issuers,
+                CLOCK);
+
+        Attempt denied = attempt();
+        Attempt second = attempt(complete(denied.pending, denied.response));
+
+        assertThat(denied.location)
+                .hasParameter("scope", "openid offline_access")
+                .hasParameter("prompt", "consent");
+        assertThat(second.location).hasParameter("scope", "openid").hasNoParameter("prompt");
+        assertThat(send("POST", WHO_AM_I, session(complete(second.pending, second.response)))
+                        .body())
+                .contains("acme:jane");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Origin, https://proxy.example", "X-Forwarded-Host, proxy.example"})
+    void redirectsBackToTheProxy(String header, String value) {
+        JsonNode started =
+                Json.parse(send("POST", "/console/login", header, value).body());
+
+        assertThat(URI.create(started.path("location").asString()))
+                .hasParameter("redirect_uri", "https://proxy.example/console/callback");
     }
 
     @Test
@@ -240,8 +315,7 @@ class ConsoleLoginTest {
 
         Attempt attempt = attempt();
         for (String unknown : List.of("", "%", "AAAA", "AAAA" + attempt.pending)) {
-            assertThat(message(complete(unknown, attempt.response), 401))
-                    .contains("another server, or before a restart");
+            assertThat(message(complete(unknown, attempt.response), 401)).contains("did not start the login");
         }
 
         ahead = Duration.ofMinutes(16);
@@ -345,14 +419,17 @@ class ConsoleLoginTest {
         try (LocalConsole local = LocalConsole.withLogin(cluster, 0, (_, _, _) -> Json.object(), provider)) {
             console = local.url();
             issuer.register("local", "another-secret", console.toString());
+            // The console uses the system clock, for which the first token has expired.
+            ahead = TOKEN_LIFETIME.negated();
+            idTokens(claims -> claims.issuedAt(CLOCK.instant()));
             String[] session = signIn();
-
-            ahead = TOKEN_LIFETIME;
-            assertThat(send("POST", WHO_AM_I, session).body()).contains("acme:jane");
-
+            String[] revoked = signIn();
             issuer.removeLastAuthorization();
-            ahead = ahead.plus(TOKEN_LIFETIME);
-            assertEnded(session);
+
+            ahead = Duration.ZERO;
+
+            assertThat(send("POST", WHO_AM_I, session).body()).contains("acme:jane");
+            assertEnded(revoked);
         }
     }
 
@@ -388,13 +465,33 @@ class ConsoleLoginTest {
         }
 
         @Override
-        public Redirect start(String redirectUri) {
-            return provider.start(redirectUri);
+        public Redirect start(String redirectUri, boolean silent) {
+            return provider.start(redirectUri, silent);
         }
 
         @Override
-        public Login complete(String pending, Query response) {
+        public Step complete(String pending, Query response) {
             return provider.complete(pending, response);
+        }
+
+        @Override
+        public Caller user(Tokens tokens) {
+            return provider.user(tokens);
+        }
+
+        @Override
+        public Tokens refresh(Tokens tokens) {
+            return provider.refresh(tokens);
+        }
+
+        @Override
+        public void revoke(Tokens tokens) {
+            provider.revoke(tokens);
+        }
+
+        @Override
+        public Optional<String> logoutUrl(Tokens tokens, String returnUri) {
+            return provider.logoutUrl(tokens, returnUri);
         }
     }
 
@@ -459,7 +556,11 @@ class ConsoleLoginTest {
     }
 
     private static Attempt attempt() {
-        JsonNode started = Json.parse(send("POST", "/console/login").body());
+        return attempt(send("POST", "/console/login"));
+    }
+
+    private static Attempt attempt(HttpResponse<String> redirect) {
+        JsonNode started = Json.parse(redirect.body());
         URI location = URI.create(started.required("location").asString());
         String callback = send(atIssuer, HttpRequest.newBuilder(location).build())
                 .headers()

@@ -8,7 +8,6 @@ import io.davit.apiserver.security.Frontend;
 import io.davit.apiserver.security.Identity;
 import io.davit.apiserver.status.Statuses;
 import io.davit.model.json.Json;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,8 +35,8 @@ public final class Console implements Frontend, Authenticator {
 
     private final ConsoleRoutes routes;
 
-    private Console(QueryHandler queryHandler, @Nullable IdentityProvider provider, Clock clock) {
-        this.routes = new ConsoleRoutes(new OnServer(queryHandler), provider, true, CODE_LIFETIME, clock);
+    private Console(QueryHandler queryHandler, @Nullable IdentityProvider provider, ConsoleStorage storage) {
+        this.routes = new ConsoleRoutes(new OnServer(queryHandler), provider, true, CODE_LIFETIME, storage);
     }
 
     /** Returns the server options with the console added. */
@@ -48,7 +47,11 @@ public final class Console implements Frontend, Authenticator {
     /** Returns the server options with the console added, whose users can also sign in through the given provider. */
     public static DavitServerOptions addTo(
             DavitServerOptions options, QueryHandler queryHandler, @Nullable IdentityProvider provider) {
-        Console console = new Console(queryHandler, provider, options.clock());
+        // A new CA invalidates all client certificates, so it must also end the sessions that they started.
+        String clusterId = RandomSecrets.digest(
+                options.keyring().authority().getPublicKey().getEncoded());
+        Console console =
+                new Console(queryHandler, provider, new ConsoleStorage(options.store(), clusterId, options.clock()));
         // first, so that a session secret is never sent to a token webhook
         List<Authenticator> all = new ArrayList<>(List.of(console));
         all.addAll(options.authenticators());
@@ -57,28 +60,36 @@ public final class Console implements Frontend, Authenticator {
 
     @Override
     public @Nullable Mono<Void> answer(Visit visit) {
-        Mono<Void> own = routes.answer(visit);
-        if (own != null) {
-            return own;
-        }
+        return routes.answer(visit);
+    }
+
+    @Override
+    public @Nullable Mono<Void> prepare(Visit visit) {
         Optional<String> secret = routes.sessions().extract(visit);
-        return secret.isEmpty() || routes.authorize(visit, secret.get())
-                ? null
-                : Responses.refuse(visit, Statuses.unauthorized());
+        if (secret.isEmpty()) {
+            return null;
+        }
+        // keeps nginx from buffering watches and logs
+        visit.response().header("X-Accel-Buffering", "no");
+        return routes.authorize(visit, secret.get())
+                .switchIfEmpty(Mono.error(Statuses::unauthorized))
+                .then();
     }
 
     @Override
     public boolean waits(Credentials shown) {
-        return routes.sessions().find(shown.token()).map(Session::login).isPresent();
+        return Sessions.isSecret(shown.token());
     }
 
-    /** Authenticates sessions that were created without a token: with a client certificate or an identity provider. */
+    /** Authenticates sessions that have no token, such as those of a client certificate. */
     @Override
     public @Nullable Identity identify(Credentials shown) {
+        if (!Sessions.isSecret(shown.token())) {
+            return null;
+        }
         return routes.sessions()
-                .find(shown.token())
-                .filter(session -> session.visitor().token().isEmpty())
-                .flatMap(unused -> routes.sessions().user(shown.token()))
+                .user(shown.token())
+                .filter(visitor -> visitor.token().isEmpty())
                 .map(visitor -> Identity.of(visitor.caller()))
                 .orElse(null);
     }
@@ -91,7 +102,7 @@ public final class Console implements Frontend, Authenticator {
         }
 
         @Override
-        public Mono<Visitor> visitor(Visit visit, String secret) {
+        public Mono<Visitor> visitor(Visit visit, Visitor ofSession) {
             return visit.visitor();
         }
 

@@ -8,7 +8,6 @@ import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -46,23 +45,28 @@ final class ConsoleRoutes {
         ObjectNode describe();
 
         /** Returns the user of the request's valid session. */
-        Mono<Visitor> visitor(Visit visit, String secret);
+        Mono<Visitor> visitor(Visit visit, Visitor ofSession);
 
         default void codeUsed() {}
     }
 
-    ConsoleRoutes(Host host, @Nullable IdentityProvider provider, boolean secure, Duration codeLifetime, Clock clock) {
+    ConsoleRoutes(
+            Host host,
+            @Nullable IdentityProvider provider,
+            boolean secure,
+            Duration codeLifetime,
+            ConsoleStorage storage) {
         this.host = host;
-        this.logins = Optional.ofNullable(provider).map(each -> new LoginRoutes(each, secure));
-        this.sessions = new Sessions(secure, clock);
-        this.codes = new ExpiringSecretStore(codeLifetime, clock);
+        this.sessions = new Sessions(storage, provider, secure);
+        this.logins = Optional.ofNullable(provider).map(each -> new LoginRoutes(each, sessions, storage, secure));
+        this.codes = new ExpiringSecretStore(storage, "codes", codeLifetime);
     }
 
     Sessions sessions() {
         return sessions;
     }
 
-    /** Returns a one-time code that signs a browser in as this user. */
+    /** Returns a one-time code that signs a browser in as this user. Blocks. */
     String newCode(Visitor visitor) {
         String code = RandomSecrets.code();
         codes.add(RandomSecrets.normalize(code), Session.of(visitor));
@@ -86,34 +90,44 @@ final class ConsoleRoutes {
      * Sets the bearer token of a console request: the user's own token, so that its expiry and revocation apply, or
      * otherwise the session secret.
      *
-     * @return false if the session does not exist
+     * @return the session's user; empty if the session does not exist
      */
-    boolean authorize(Visit visit, String secret) {
-        Optional<Visitor> visitor = sessions.find(secret).map(Session::visitor);
-        visitor.ifPresent(known -> visit.request()
-                .requestHeaders()
-                .set(HttpHeaderNames.AUTHORIZATION, "Bearer " + (known.token().isEmpty() ? secret : known.token())));
-        return visitor.isPresent();
+    Mono<Visitor> authorize(Visit visit, String secret) {
+        return blocking(() -> sessions.user(secret))
+                .flatMap(Mono::justOrEmpty)
+                .doOnNext(user -> visit.request()
+                        .requestHeaders()
+                        .set(
+                                HttpHeaderNames.AUTHORIZATION,
+                                "Bearer " + (user.token().isEmpty() ? secret : user.token())));
     }
 
     private Mono<Void> route(Visit visit) {
         String[] parts = visit.target().substring(ROOT.length()).split("\\?", 2);
         String name = parts[0];
+        Query query = Query.parse(parts.length > 1 ? parts[1] : "");
         String method = visit.request().method().name();
         if (method.equals("GET") && name.startsWith(ASK)) {
-            return ask(visit, name.substring(ASK.length()), Query.parse(parts.length > 1 ? parts[1] : ""));
+            return ask(visit, name.substring(ASK.length()), query);
         }
         return switch (method + " " + name) {
             case "GET session" ->
                 visitor(visit)
                         .hasElement()
+                        // A session outlasts an outage of its provider, and the page shows the error of each request.
+                        .onErrorReturn(
+                                failure ->
+                                        failure instanceof ApiException e && e.reason() == Reason.SERVICE_UNAVAILABLE,
+                                true)
                         .flatMap(known -> Responses.json(visit, describe().put("signedIn", known)));
             case "POST session" -> signIn(visit);
             case "DELETE session" -> signOut(visit);
             case "POST login" ->
-                logins.orElseThrow(Statuses::noSuchPath).start(visit).flatMap(next -> Responses.json(visit, next));
+                logins.orElseThrow(Statuses::noSuchPath)
+                        .start(visit, query.flag("silent"))
+                        .flatMap(next -> Responses.json(visit, next));
             case "POST " + LoginRoutes.CALLBACK ->
-                logins.orElseThrow(Statuses::noSuchPath).complete(visit).flatMap(session -> begin(visit, session));
+                logins.orElseThrow(Statuses::noSuchPath).complete(visit).flatMap(next -> Responses.json(visit, next));
             case "POST code" -> issueCode(visit);
             default -> {
                 if (!method.equals("GET") && !method.equals("HEAD")) {
@@ -134,13 +148,9 @@ final class ConsoleRoutes {
 
     private Mono<Void> signIn(Visit visit) {
         String code = visit.request().requestHeaders().get(CODE_HEADER);
-        return (code == null ? authenticated(visit).map(Session::of) : Mono.just(redeem(code)))
-                .flatMap(session -> begin(visit, session));
-    }
-
-    private Mono<Void> begin(Visit visit, Session session) {
-        LOG.info("signed in to the console user={}", session.visitor().caller().name());
-        return Responses.json(visit, Json.object().put("key", sessions.begin(visit, session)));
+        return (code == null ? authenticated(visit).map(Session::of) : blocking(() -> redeem(code)))
+                .flatMap(session -> blocking(() -> sessions.begin(visit, session)))
+                .flatMap(begun -> Responses.json(visit, begun));
     }
 
     private Session redeem(String code) {
@@ -152,11 +162,10 @@ final class ConsoleRoutes {
     }
 
     private Mono<Void> signOut(Visit visit) {
-        Mono<Optional<String>> next = sessions.extract(visit)
+        Mono<Optional<String>> next = blocking(() -> sessions.extract(visit)
                 .flatMap(secret -> sessions.end(visit, secret))
-                .map(Session::login)
-                .map(login -> logins.orElseThrow().end(visit, login))
-                .orElse(Mono.just(Optional.empty()));
+                .map(Session::tokens)
+                .flatMap(tokens -> logins.flatMap(each -> each.end(visit, tokens))));
         return next.flatMap(location -> Responses.json(
                 visit,
                 location.isEmpty() ? Statuses.success(null) : Json.object().put("location", location.get())));
@@ -164,7 +173,8 @@ final class ConsoleRoutes {
 
     private Mono<Void> issueCode(Visit visit) {
         return authenticated(visit)
-                .flatMap(visitor -> Responses.json(visit, Json.object().put("code", newCode(visitor))));
+                .flatMap(visitor -> blocking(() -> newCode(visitor)))
+                .flatMap(code -> Responses.json(visit, Json.object().put("code", code)));
     }
 
     /**
@@ -173,15 +183,14 @@ final class ConsoleRoutes {
      */
     private Mono<Visitor> authenticated(Visit visit) {
         return visit.visitor()
-                .filter(visitor -> sessions.find(visitor.token()).isEmpty())
+                .filter(visitor -> !Sessions.isSecret(visitor.token()))
                 .switchIfEmpty(Mono.error(Statuses::unauthorized));
     }
 
     /** Returns the session's user; empty if there is no session or the token that created it is no longer valid. */
     Mono<Visitor> visitor(Visit visit) {
         return sessions.extract(visit)
-                .filter(secret -> authorize(visit, secret))
-                .map(secret -> host.visitor(visit, secret))
+                .map(secret -> authorize(visit, secret).flatMap(user -> host.visitor(visit, user)))
                 .orElseGet(Mono::empty);
     }
 

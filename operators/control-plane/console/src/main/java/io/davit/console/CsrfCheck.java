@@ -43,6 +43,14 @@ final class CsrfCheck {
         String origin = headers.get(HttpHeaderNames.ORIGIN);
         return origin != null
                 && headers.get(HttpHeaderNames.USER_AGENT, "").startsWith("Mozilla/")
-                && !origin.endsWith("://" + headers.get(HttpHeaderNames.HOST));
+                && !origin.endsWith("://" + headers.get(HttpHeaderNames.HOST))
+                && !origin.endsWith("://" + externalHost(headers));
+    }
+
+    /** Returns the host that the browser requested. Another site cannot make a browser send the proxy's header. */
+    static String externalHost(HttpHeaders headers) {
+        return headers.get("X-Forwarded-Host", headers.get(HttpHeaderNames.HOST, ""))
+                .split(",", 2)[0]
+                .strip();
     }
 }

@@ -1,64 +1,116 @@
 package io.davit.console;
 
-import io.davit.apiserver.security.Frontend.Visitor;
+import io.davit.model.json.Json;
+import io.davit.storage.Entry;
+import io.davit.storage.Outcome;
+import io.davit.storage.Store;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Stores expiring secrets that identify a user. A new secret evicts the same user's oldest, so no user can exhaust
- * memory or sign others out.
+ * storage or sign others out. All methods block.
+ *
+ * <p>A session is stored under its secret's digest and encrypted with that secret, which only the browser keeps. So a
+ * snapshot of the store reveals no credential.
  */
 final class ExpiringSecretStore {
 
     static final int MOST_OF_A_USER = 32;
 
-    private final Map<String, Grant> byDigest = new LinkedHashMap<>();
+    private final Store store;
+    private final String clusterId;
+    private final String prefix;
     private final Duration lifetime;
     private final Clock clock;
 
-    private record Grant(Session session, Instant end) {}
+    /** A session as it was read at a revision. */
+    record Stored(Session session, Instant expiry, long revision) {}
 
-    ExpiringSecretStore(Duration lifetime, Clock clock) {
+    ExpiringSecretStore(ConsoleStorage storage, String name, Duration lifetime) {
+        this.store = storage.store();
+        this.clusterId = storage.clusterId();
+        this.prefix = ConsoleStorage.PREFIX + name + "/";
         this.lifetime = lifetime;
-        this.clock = clock;
+        this.clock = storage.clock();
     }
 
-    synchronized void add(String secret, Session session) {
-        Visitor visitor = session.visitor();
-        Instant now = clock.instant();
-        byDigest.values().removeIf(grant -> grant.end().isBefore(now));
-        List<String> own = byDigest.entrySet().stream()
-                .filter(each -> user(each.getValue().session().visitor()).equals(user(visitor)))
-                .map(Map.Entry::getKey)
-                .toList();
-        if (own.size() >= MOST_OF_A_USER) {
-            byDigest.remove(own.getFirst());
+    void add(String secret, Session session) {
+        evict(user(session));
+        Instant end = clock.instant().plus(lifetime);
+        Instant notAfter = session.visitor().notAfter();
+        write(secret, session, notAfter.isBefore(end) ? notAfter : end, 0);
+    }
+
+    Optional<Stored> find(String secret) {
+        return store.get(key(secret)).flatMap(entry -> {
+            JsonNode value = Json.parse(entry.value());
+            return encryptor(secret)
+                    .decrypt(value.path("session").asString(""), Session.class)
+                    .map(session -> new Stored(session, expiry(value), entry.modRevision()))
+                    .filter(stored -> !stored.expiry().isBefore(clock.instant()));
+        });
+    }
+
+    /** Replaces a session. Returns empty if it has changed or ended since it was read. */
+    Optional<Stored> replace(String secret, Stored read, Session session) {
+        return write(secret, session, read.expiry(), read.revision()) instanceof Outcome.Committed committed
+                ? Optional.of(new Stored(session, read.expiry(), committed.revision()))
+                : Optional.empty();
+    }
+
+    /** Looks up a secret and invalidates it. Only one of several concurrent callers gets the session. */
+    Optional<Session> take(String secret) {
+        while (true) {
+            Optional<Stored> found = find(secret);
+            if (found.isEmpty()
+                    || store.compareAndSet(key(secret), found.get().revision(), null) instanceof Outcome.Committed) {
+                return found.map(Stored::session);
+            }
         }
-        Instant end = now.plus(lifetime);
-        byDigest.put(
-                RandomSecrets.digest(secret),
-                new Grant(session, visitor.notAfter().isBefore(end) ? visitor.notAfter() : end));
     }
 
-    synchronized Optional<Session> find(String secret) {
-        return Optional.ofNullable(byDigest.get(RandomSecrets.digest(secret)))
-                .filter(grant -> !grant.end().isBefore(clock.instant()))
-                .map(Grant::session);
+    private Outcome write(String secret, Session session, Instant expiry, long revision) {
+        JsonNode value = Json.object()
+                .put("user", user(session))
+                .put("expiry", expiry.toEpochMilli())
+                .put("session", encryptor(secret).encrypt(session));
+        return store.compareAndSet(key(secret), revision, Json.bytes(value));
     }
 
-    /** Looks up a secret and invalidates it. */
-    synchronized Optional<Session> take(String secret) {
-        Optional<Session> found = find(secret);
-        byDigest.remove(RandomSecrets.digest(secret));
-        return found;
+    /** Deletes all expired secrets, and enough of the user's own to leave space for another. */
+    private void evict(String user) {
+        List<Entry> newestFirst = new ArrayList<>(store.list(prefix, null, 0, 0).entries());
+        newestFirst.sort(Comparator.comparingLong(Entry::createRevision).reversed());
+        int own = 0;
+        for (Entry entry : newestFirst) {
+            JsonNode value = Json.parse(entry.value());
+            if (expiry(value).isBefore(clock.instant())
+                    || (value.path("user").asString("").equals(user) && ++own >= MOST_OF_A_USER)) {
+                store.compareAndSet(entry.key(), entry.modRevision(), null);
+            }
+        }
     }
 
-    private static String user(Visitor visitor) {
-        return visitor.caller().name();
+    private String key(String secret) {
+        return prefix + RandomSecrets.digest(secret);
+    }
+
+    private JsonEncryptor encryptor(String secret) {
+        return new JsonEncryptor(clusterId + secret);
+    }
+
+    private static Instant expiry(JsonNode value) {
+        return Instant.ofEpochMilli(value.path("expiry").asLong(0));
+    }
+
+    private static String user(Session session) {
+        return RandomSecrets.digest(session.visitor().caller().name());
     }
 }

@@ -1,52 +1,74 @@
 package io.davit.console;
 
 import io.davit.apiserver.request.Query;
-import io.davit.apiserver.security.Frontend.Visitor;
+import io.davit.registry.request.Caller;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Signs users in by redirecting their browser to another site. All methods but {@link #name} may block, and report a
- * failure with an {@link io.davit.model.error.ApiException} whose message is shown to the user.
+ * Signs users in by redirecting their browser to another site. It keeps no state, so any server can continue a login.
+ *
+ * <p>All methods but {@link #name} may block, and report a failure with an {@link io.davit.model.error.ApiException}
+ * whose message is shown to the user. Status 401 is final; any other failure is temporary.
  */
 public interface IdentityProvider {
 
     /** Returns the name for the sign-in button. */
     String name();
 
-    /** Starts a login, at the end of which the provider redirects the browser to the given URI. */
-    Redirect start(String redirectUri);
+    /**
+     * Starts a login, at the end of which the provider redirects the browser to the given URI.
+     *
+     * @param silent whether the provider must fail instead of prompting the user
+     */
+    Redirect start(String redirectUri, boolean silent);
 
     /**
-     * Completes a login.
+     * Completes a login, or starts another attempt.
      *
-     * @param pending as returned by {@link #start} to the same browser
+     * @param pending as returned by {@link #start} for the same browser
      * @param response the query that the provider added to the redirect URI
      */
-    Login complete(String pending, Query response);
+    Step complete(String pending, Query response);
+
+    /** Verifies the ID token and returns its user. */
+    Caller user(Tokens tokens);
+
+    /** Redeems the refresh token, which may be valid only once. */
+    Tokens refresh(Tokens tokens);
+
+    /** Revokes the refresh token in the background. */
+    void revoke(Tokens tokens);
 
     /**
-     * The first step of a login.
+     * Returns where to send the browser, if signing out is to end the provider's own session as well.
      *
-     * @param location where to send the browser
-     * @param pending an opaque value that the browser keeps until it returns
+     * @param returnUri where the provider should send the browser afterwards
      */
-    record Redirect(String location, String pending) {}
+    Optional<String> logoutUrl(Tokens tokens, String returnUri);
 
-    /** A completed login. Thread-safe. */
-    interface Login {
+    /** The progress of a login. */
+    sealed interface Step {}
 
-        /**
-         * Returns the user and their current token, renewing it if necessary. Once it is empty, the login has ended for
-         * good.
-         */
-        Optional<Visitor> user();
+    /**
+     * The browser has to visit the provider.
+     *
+     * @param pending the secrets that are needed when it returns
+     */
+    record Redirect(String location, String pending) implements Step {}
 
-        /**
-         * Ends the login.
-         *
-         * @param returnUri where the provider should send the browser afterwards
-         * @return where to send the browser, if the provider's own session is to end as well
-         */
-        Optional<String> end(String returnUri);
+    /**
+     * A completed login.
+     *
+     * @param expiry that of the ID token
+     * @param refreshToken empty if the provider issued none
+     */
+    record Tokens(String subject, String idToken, Instant expiry, String refreshToken) implements Step {
+
+        /** Omits the tokens. */
+        @Override
+        public String toString() {
+            return subject;
+        }
     }
 }

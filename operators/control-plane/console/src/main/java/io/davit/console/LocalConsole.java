@@ -4,8 +4,11 @@ import io.davit.apiserver.request.Query;
 import io.davit.apiserver.security.Frontend.Visit;
 import io.davit.apiserver.security.Frontend.Visitor;
 import io.davit.apiserver.status.Statuses;
+import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.registry.request.Caller;
+import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -36,6 +39,7 @@ public final class LocalConsole implements AutoCloseable {
     /** Only one sign-in code exists at a time, printed on the user's terminal. It is valid until used. */
     private static final Duration CODE_LIFETIME = Duration.ofDays(365);
 
+    private final Store sessions = MemoryStore.create();
     private final ConsoleRoutes routes;
     private final ClusterProxy clusterProxy;
     private final DisposableServer server;
@@ -74,8 +78,9 @@ public final class LocalConsole implements AutoCloseable {
             Consumer<String> nextCode,
             @Nullable IdentityProvider provider) {
         this.nextCode = nextCode;
-        this.routes =
-                new ConsoleRoutes(new OnLoopback(queryHandler), provider, false, CODE_LIFETIME, Clock.systemUTC());
+        String id = port == 0 ? RandomSecrets.token() : Integer.toString(port);
+        ConsoleStorage storage = new ConsoleStorage(sessions, RandomSecrets.digest(id), Clock.systemUTC());
+        this.routes = new ConsoleRoutes(new OnLoopback(queryHandler), provider, false, CODE_LIFETIME, storage);
         this.clusterProxy = new ClusterProxy(cluster);
         this.server = HttpServer.create()
                 .host(LOOPBACK)
@@ -119,16 +124,18 @@ public final class LocalConsole implements AutoCloseable {
             return own;
         }
         return routes.visitor(visit)
-                .singleOptional()
-                .flatMap(user -> user.isPresent()
-                        ? clusterProxy.forward(visit, user.get().token())
-                        : Responses.refuse(visit, Statuses.unauthorized()));
+                .switchIfEmpty(Mono.error(Statuses::unauthorized))
+                .onErrorResume(
+                        ApiException.class,
+                        failure -> Responses.refuse(visit, failure).then(Mono.empty()))
+                .flatMap(user -> clusterProxy.forward(visit, user.token()));
     }
 
     @Override
     public void close() {
         server.disposeNow();
         clusterProxy.close();
+        sessions.close();
     }
 
     private final class OnLoopback implements ConsoleRoutes.Host {
@@ -145,8 +152,8 @@ public final class LocalConsole implements AutoCloseable {
         }
 
         @Override
-        public Mono<Visitor> visitor(Visit visit, String secret) {
-            return ConsoleRoutes.blocking(() -> routes.sessions().user(secret)).flatMap(Mono::justOrEmpty);
+        public Mono<Visitor> visitor(Visit visit, Visitor ofSession) {
+            return Mono.just(ofSession);
         }
 
         @Override

@@ -3,19 +3,22 @@ package io.davit.console;
 import io.davit.apiserver.request.Query;
 import io.davit.apiserver.security.Frontend.Visit;
 import io.davit.apiserver.security.Frontend.Visitor;
-import io.davit.console.IdentityProvider.Login;
+import io.davit.console.IdentityProvider.Redirect;
+import io.davit.console.IdentityProvider.Tokens;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
-import io.davit.registry.request.Caller;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Handles the requests of a login through an {@link IdentityProvider}.
@@ -36,10 +39,16 @@ final class LoginRoutes {
 
     private final Semaphore calls = new Semaphore(CALLS_AT_ONCE);
     private final IdentityProvider provider;
+    private final Sessions sessions;
+    private final PendingLogins pendingLogins;
+    private final Clock clock;
     private final String scheme;
 
     /** @param secure whether the page is served over TLS */
-    LoginRoutes(IdentityProvider provider, boolean secure) {
+    LoginRoutes(IdentityProvider provider, Sessions sessions, ConsoleStorage storage, boolean secure) {
+        this.sessions = sessions;
+        this.pendingLogins = new PendingLogins(storage);
+        this.clock = storage.clock();
         this.provider = provider;
         this.scheme = secure ? "https://" : "http://";
     }
@@ -48,31 +57,50 @@ final class LoginRoutes {
         return provider.name();
     }
 
-    /** Returns the URL of the console, as the browser reaches it. */
+    /** Returns the URL of the console, as the browser reaches it. A proxy may have changed the scheme and the host. */
     private String consoleUrl(Visit visit) {
-        return scheme + visit.request().requestHeaders().get(HttpHeaderNames.HOST, "") + ConsoleRoutes.ROOT;
+        HttpHeaders headers = visit.request().requestHeaders();
+        String origin = headers.get(HttpHeaderNames.ORIGIN, "");
+        return (origin.contains("://") ? origin : scheme + CsrfCheck.externalHost(headers)) + ConsoleRoutes.ROOT;
     }
 
-    Mono<JsonNode> start(Visit visit) {
-        return callProvider(visit, () -> provider.start(consoleUrl(visit) + CALLBACK))
-                .map(redirect ->
-                        Json.object().put("location", redirect.location()).put("pending", redirect.pending()));
+    Mono<JsonNode> start(Visit visit, boolean silent) {
+        return callProvider(visit, () -> describe(provider.start(consoleUrl(visit) + CALLBACK, silent)));
     }
 
-    Mono<Session> complete(Visit visit) {
+    Mono<JsonNode> complete(Visit visit) {
         HttpHeaders headers = visit.request().requestHeaders();
         return callProvider(visit, () -> {
-            Login login = provider.complete(headers.get(PENDING_HEADER, ""), Query.parse(headers.get(RESPONSE_HEADER)));
-            Caller user = login.user()
-                    .map(Visitor::caller)
-                    .orElseThrow(() -> new ApiException(Reason.UNAUTHORIZED, "the login has already expired"));
-            return new Session(new Visitor(user, "", Instant.MAX), login);
+            String pending = pendingLogins.decrypt(headers.get(PENDING_HEADER, ""));
+            return switch (provider.complete(pending, Query.parse(headers.get(RESPONSE_HEADER)))) {
+                case Redirect retry -> describe(retry);
+                case Tokens tokens -> begin(visit, tokens);
+            };
         });
     }
 
-    /** Returns where to send the browser, if it has to visit the provider to sign out there, too. */
-    Mono<Optional<String>> end(Visit visit, Login login) {
-        return ConsoleRoutes.blocking(() -> login.end(consoleUrl(visit)));
+    private JsonNode describe(Redirect redirect) {
+        return Json.object()
+                .put("location", redirect.location())
+                .put("pending", pendingLogins.encrypt(redirect.pending()));
+    }
+
+    /** Without a refresh token, the page has to renew the login after {@code expiresIn} seconds. */
+    private JsonNode begin(Visit visit, Tokens tokens) {
+        ObjectNode begun = sessions.begin(
+                visit,
+                Session.of(new Visitor(provider.user(tokens), "", Instant.MAX)).with(tokens));
+        return tokens.refreshToken().isEmpty()
+                ? begun.put(
+                        "expiresIn",
+                        Duration.between(clock.instant(), tokens.expiry()).toSeconds())
+                : begun;
+    }
+
+    /** Returns where to send the browser, if it has to visit the provider to sign out there, too. Blocks. */
+    Optional<String> end(Visit visit, Tokens tokens) {
+        provider.revoke(tokens);
+        return provider.logoutUrl(tokens, consoleUrl(visit));
     }
 
     /** Rejects a browser that is authenticated without a session: it would act as another user than it signs in as. */

@@ -1,24 +1,37 @@
 package io.davit.console;
 
 import io.davit.apiserver.security.Frontend.Visitor;
-import io.davit.console.IdentityProvider.Login;
-import java.util.Optional;
+import io.davit.console.IdentityProvider.Tokens;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a session secret or a one-time code stands for.
+ * What a session secret or a one-time code stands for. It is stored as JSON.
  *
  * @param visitor the user at the time of sign-in
- * @param login determines the user of each request, if the user signed in through an identity provider
+ * @param tokens determine the user of each request, if the user signed in through an identity provider
+ * @param refresh the last attempt to refresh these tokens
  */
-record Session(Visitor visitor, @Nullable Login login) {
+record Session(
+        Visitor visitor, @Nullable Tokens tokens, @Nullable Refresh refresh) {
+
+    /**
+     * An attempt to refresh the tokens.
+     *
+     * @param until no other attempt starts before this time
+     * @param failure empty while the attempt is in progress
+     */
+    record Refresh(Instant until, String failure) {}
 
     static Session of(Visitor visitor) {
-        return new Session(visitor, null);
+        return new Session(visitor, null, null);
     }
 
-    /** Returns the current user; empty if the login has ended. May block. */
-    Optional<Visitor> user() {
-        return login == null ? Optional.of(visitor) : login.user();
+    Session with(Tokens refreshed) {
+        return new Session(visitor, refreshed, null);
+    }
+
+    Session with(Refresh attempt) {
+        return new Session(visitor, tokens, attempt);
     }
 }

@@ -2,15 +2,19 @@ package io.davit.console;
 
 import io.davit.apiserver.security.Frontend.Visit;
 import io.davit.apiserver.security.Frontend.Visitor;
+import io.davit.model.json.Json;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.cookie.Cookie;
 import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Manages browser sessions. A session secret has two halves, and both are required.
@@ -26,27 +30,36 @@ final class Sessions {
     /** Carries the key as a subprotocol, because browsers cannot set other headers on a WebSocket. */
     private static final String KEY_PROTOCOL = "key.console.davit.io.";
 
+    private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
     private static final String TOKEN = "davit-console.";
 
     private final ExpiringSecretStore store;
+    private final Optional<TokenRefresher> refresher;
     private final boolean secure;
 
+    /** Differs between clusters, so that consoles on the same host do not conflict. */
+    private final String cookieName;
+
     /** @param secure whether the page is served over TLS */
-    Sessions(boolean secure, Clock clock) {
-        this.store = new ExpiringSecretStore(LIFETIME, clock);
+    Sessions(ConsoleStorage storage, @Nullable IdentityProvider provider, boolean secure) {
+        this.store = new ExpiringSecretStore(storage, "sessions", LIFETIME);
+        this.refresher = Optional.ofNullable(provider).map(each -> new TokenRefresher(store, each, storage.clock()));
+        this.cookieName = (secure ? "__Host-" : "") + "davit-console-"
+                + storage.clusterId().substring(0, 8);
         this.secure = secure;
     }
 
-    /** Creates a session, sets its cookie and returns its key. */
-    String begin(Visit visit, Session session) {
+    /** Creates a session, sets its cookie and returns the response with its key. Blocks. */
+    ObjectNode begin(Visit visit, Session session) {
         String cookie = RandomSecrets.token();
         String key = RandomSecrets.token();
         store.add(TOKEN + cookie + "." + key, session);
         setCookie(visit, cookie, "");
-        return key;
+        LOG.info("signed in to the console user={}", session.visitor().caller().name());
+        return Json.object().put("key", key);
     }
 
-    /** Ends a session and deletes its cookie. Returns empty if there is no such session. */
+    /** Ends a session and deletes its cookie. Returns empty if there is no such session. Blocks. */
     Optional<Session> end(Visit visit, String secret) {
         Optional<Session> ended = store.take(secret);
         ended.ifPresent(unused -> setCookie(visit, "", "; Max-Age=0"));
@@ -66,10 +79,9 @@ final class Sessions {
         if (key.isEmpty()) {
             return Optional.empty();
         }
-        String name = cookieName(visit);
         String cookie = headers.getAll(HttpHeaderNames.COOKIE).stream()
                 .flatMap(header -> ServerCookieDecoder.LAX.decodeAll(header).stream())
-                .filter(each -> each.name().equals(name))
+                .filter(each -> each.name().equals(cookieName))
                 .map(Cookie::value)
                 .findFirst()
                 .orElse("");
@@ -77,19 +89,21 @@ final class Sessions {
         return Optional.of(TOKEN + cookie + "." + key);
     }
 
-    Optional<Session> find(String secret) {
-        return secret.startsWith(TOKEN) ? store.find(secret) : Optional.empty();
+    /** Returns whether a bearer token has the form of a session secret. */
+    static boolean isSecret(String token) {
+        return token.startsWith(TOKEN);
     }
 
-    /** Returns the session's current user. May block to renew a login, and ends the session if that fails. */
+    /**
+     * Returns the session's current user, or empty if it has ended. Blocks.
+     *
+     * @throws io.davit.model.error.ApiException if the session's identity provider is unavailable
+     */
     Optional<Visitor> user(String secret) {
-        return find(secret).flatMap(session -> {
-            Optional<Visitor> user = session.user();
-            if (user.isEmpty()) {
-                store.take(secret);
-            }
-            return user;
-        });
+        return store.find(secret)
+                .flatMap(stored -> stored.session().tokens() == null
+                        ? Optional.of(stored.session().visitor())
+                        : refresher.flatMap(each -> each.user(secret, stored)));
     }
 
     private static String extractProtocol(HttpHeaders headers) {
@@ -112,12 +126,7 @@ final class Sessions {
         visit.response()
                 .header(
                         HttpHeaderNames.SET_COOKIE,
-                        cookieName(visit) + "=" + value + "; Path=/; HttpOnly; SameSite=Strict"
-                                + (secure ? "; Secure" : "") + more);
-    }
-
-    /** Returns a per-port cookie name, so that consoles on the same host do not conflict. */
-    private String cookieName(Visit visit) {
-        return (secure ? "__Host-" : "") + "davit-console-" + visit.request().hostPort();
+                        cookieName + "=" + value + "; Path=/; HttpOnly; SameSite=Strict" + (secure ? "; Secure" : "")
+                                + more);
     }
 }

@@ -174,6 +174,16 @@ class ConsoleTest {
         assertThat(List.of(
                         send(administrator, "GET", MAPS, "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"),
                         send(administrator, "GET", MAPS, "Origin", own, "User-Agent", mozilla),
+                        send(
+                                administrator,
+                                "GET",
+                                MAPS,
+                                "Origin",
+                                "https://proxy.example",
+                                "X-Forwarded-Host",
+                                "proxy.example",
+                                "User-Agent",
+                                mozilla),
                         send(administrator, "GET", MAPS, "Origin", "http://localhost", "User-Agent", "Go-http-client")))
                 .allSatisfy(allowed -> assertThat(allowed.statusCode()).isEqualTo(200));
     }

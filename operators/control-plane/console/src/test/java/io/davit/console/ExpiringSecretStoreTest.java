@@ -3,7 +3,10 @@ package io.davit.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.apiserver.security.Frontend.Visitor;
+import io.davit.model.json.Json;
 import io.davit.registry.request.Caller;
+import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -14,8 +17,27 @@ class ExpiringSecretStoreTest {
 
     private Instant now = Instant.EPOCH;
     private final InstantSource time = () -> now;
-    private final ExpiringSecretStore store =
-            new ExpiringSecretStore(Duration.ofHours(1), time.withZone(ZoneOffset.UTC));
+    private final Store storage = MemoryStore.create();
+    private final ExpiringSecretStore store = open("cluster");
+
+    private ExpiringSecretStore open(String clusterId) {
+        return new ExpiringSecretStore(
+                new ConsoleStorage(storage, clusterId, time.withZone(ZoneOffset.UTC)), "sessions", Duration.ofHours(1));
+    }
+
+    @Test
+    void sharesEncryptedSessionsWithinACluster() {
+        Session session = Session.of(new Visitor(Caller.of("jane", "dev"), "her token", Instant.MAX));
+        store.add("her secret", session);
+
+        assertThat(storage.list("", null, 0, 0).entries())
+                .singleElement()
+                .satisfies(entry ->
+                        assertThat(entry.key() + Json.parse(entry.value())).doesNotContain("her token", "her secret"));
+        assertThat(open("another CA").find("her secret")).isEmpty();
+        assertThat(open("cluster").take("her secret")).hasValue(session);
+        assertThat(store.take("her secret")).isEmpty();
+    }
 
     @Test
     void endWithTheirLifetimeOrWithTheCertificate() {
@@ -28,6 +50,9 @@ class ExpiringSecretStoreTest {
 
         now = now.plusSeconds(3600);
         assertThat(store.find("long")).isEmpty();
+
+        store.add("next", session("joe", Instant.MAX));
+        assertThat(storage.list("", null, 0, 0).entries()).hasSize(1);
     }
 
     @Test

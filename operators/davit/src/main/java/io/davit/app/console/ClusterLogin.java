@@ -1,7 +1,6 @@
 package io.davit.app.console;
 
 import io.davit.apiserver.request.Query;
-import io.davit.apiserver.security.Frontend.Visitor;
 import io.davit.app.client.ClientConfig;
 import io.davit.app.client.ClientException;
 import io.davit.app.client.RawApiClient;
@@ -10,6 +9,8 @@ import io.davit.console.oidc.OidcSettings;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
+import io.davit.registry.request.Caller;
+import java.util.Optional;
 
 /**
  * Completes a login only if the cluster accepts its ID token. Otherwise the session would end with its first request,
@@ -24,24 +25,46 @@ record ClusterLogin(IdentityProvider provider, OidcSettings settings, ClientConf
     }
 
     @Override
-    public Redirect start(String redirectUri) {
-        return provider.start(redirectUri);
+    public Redirect start(String redirectUri, boolean silent) {
+        return provider.start(redirectUri, silent);
     }
 
     @Override
-    public Login complete(String pending, Query response) {
-        Login login = provider.complete(pending, response);
-        try {
-            login.user().ifPresent(this::requireAccepted);
-            return login;
-        } catch (ApiException e) {
-            login.end("");
-            throw e;
+    public Step complete(String pending, Query response) {
+        Step step = provider.complete(pending, response);
+        if (step instanceof Tokens tokens) {
+            try {
+                requireAccepted(tokens);
+            } catch (ApiException e) {
+                provider.revoke(tokens);
+                throw e;
+            }
         }
+        return step;
     }
 
-    private void requireAccepted(Visitor user) {
-        try (RawApiClient api = new RawApiClient(cluster.withToken(user.token()))) {
+    @Override
+    public Caller user(Tokens tokens) {
+        return provider.user(tokens);
+    }
+
+    @Override
+    public Tokens refresh(Tokens tokens) {
+        return provider.refresh(tokens);
+    }
+
+    @Override
+    public void revoke(Tokens tokens) {
+        provider.revoke(tokens);
+    }
+
+    @Override
+    public Optional<String> logoutUrl(Tokens tokens, String returnUri) {
+        return provider.logoutUrl(tokens, returnUri);
+    }
+
+    private void requireAccepted(Tokens tokens) {
+        try (RawApiClient api = new RawApiClient(cluster.withToken(tokens.idToken()))) {
             if (api.get("/api").code() == 401) {
                 throw new ApiException(
                         Reason.UNAUTHORIZED,

@@ -122,7 +122,7 @@ final class JwtAuthenticator {
         } catch (BadJOSEException e) {
             throw new InvalidTokenException("the token is not signed with a key of the issuer");
         } catch (JOSEException e) {
-            throw new InvalidTokenException("failed to fetch the issuer's keys");
+            throw new InvalidTokenException("failed to fetch the issuer's keys", true);
         }
     }
 

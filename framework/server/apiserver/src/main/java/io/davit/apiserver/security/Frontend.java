@@ -19,6 +19,14 @@ public interface Frontend {
     Mono<Void> answer(Visit visit);
 
     /**
+     * Returns work to finish before the API sees a request that {@link #answer} passed on, or null if there is none. Its
+     * failure rejects the request. Called on the event loop.
+     */
+    default @Nullable Mono<Void> prepare(Visit visit) {
+        return null;
+    }
+
+    /**
      * One request.
      *
      * @param target the path and the query, as they were sent

@@ -1,9 +1,11 @@
 package io.davit.apiserver.security;
 
 import io.davit.apiserver.endpoint.ApiRequest;
+import io.davit.apiserver.endpoint.Responses;
 import io.davit.apiserver.local.LocalRequest;
 import io.davit.apiserver.security.Frontend.Visit;
 import io.davit.apiserver.security.Frontend.Visitor;
+import io.davit.apiserver.status.Statuses;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +16,7 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import reactor.netty.http.server.HttpServerRequest;
 
 /** Offers each request from the network to a {@link Frontend}, before the {@link SecurityFilter}. */
@@ -38,12 +41,25 @@ public final class FrontendFilter implements WebFilter {
             return chain.filter(exchange);
         }
         HttpServerRequest request = ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest());
-        Mono<Void> answer = frontend.answer(new Visit(
+        Visit visit = new Visit(
                 request.requestHeaders().get(ApiRequest.TARGET, ""),
                 request,
                 ServerHttpResponseDecorator.getNativeResponse(exchange.getResponse()),
-                Mono.defer(() -> authenticate(exchange))));
-        return answer == null ? chain.filter(exchange) : answer;
+                Mono.defer(() -> authenticate(exchange)));
+        Mono<Void> answer = frontend.answer(visit);
+        if (answer != null) {
+            return answer;
+        }
+        Mono<Void> preparation = frontend.prepare(visit);
+        if (preparation == null) {
+            return chain.filter(exchange);
+        }
+        return preparation
+                .publishOn(Schedulers.fromExecutorService(ClientConnection.eventLoop(exchange.getRequest())))
+                .thenReturn(true)
+                .onErrorResume(failure ->
+                        Responses.refuse(exchange, Statuses.refusal(failure)).then(Mono.empty()))
+                .flatMap(unused -> chain.filter(exchange));
     }
 
     private Mono<Visitor> authenticate(ServerWebExchange exchange) {

@@ -5,6 +5,7 @@ import io.davit.apiserver.jwt.InvalidTokenException;
 import io.davit.apiserver.jwt.TrustedIssuer;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
+import io.davit.registry.request.Caller;
 import java.text.ParseException;
 import java.time.Clock;
 import java.util.Map;
@@ -35,17 +36,33 @@ final class IdTokenDecoder implements JwtDecoder {
 
     @Override
     public Jwt decode(String token) {
+        verify(issuer, token);
+        return decodeUnverified(token);
+    }
+
+    /** Verifies a token as the API server does, and returns its user. */
+    static Caller verify(TrustedIssuer issuer, String token) {
+        try {
+            return issuer.user(token);
+        } catch (InvalidTokenException e) {
+            throw e.isTemporary()
+                    ? new ApiException(Reason.SERVICE_UNAVAILABLE, "cannot verify the ID token: " + e.getMessage())
+                    : rejected(e.getMessage());
+        }
+    }
+
+    /** Applies only the client's checks, which need no keys. */
+    Jwt decodeUnverified(String token) {
         Jwt jwt;
         try {
-            issuer.user(token);
-            SignedJWT verified = SignedJWT.parse(token);
+            SignedJWT parsed = SignedJWT.parse(token);
             Map<String, Object> claims = OidcIdTokenDecoderFactory.createDefaultClaimTypeConverter()
-                    .convert(verified.getJWTClaimsSet().getClaims());
+                    .convert(parsed.getJWTClaimsSet().getClaims());
             jwt = Jwt.withTokenValue(token)
-                    .headers(headers -> headers.putAll(verified.getHeader().toJSONObject()))
+                    .headers(headers -> headers.putAll(parsed.getHeader().toJSONObject()))
                     .claims(all -> all.putAll(claims))
                     .build();
-        } catch (InvalidTokenException | ParseException | IllegalArgumentException e) {
+        } catch (ParseException | IllegalArgumentException e) {
             throw rejected(e.getMessage());
         }
         OAuth2TokenValidatorResult result = validator.validate(jwt);

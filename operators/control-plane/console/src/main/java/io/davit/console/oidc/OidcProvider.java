@@ -1,22 +1,30 @@
 package io.davit.console.oidc;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.apiserver.jwt.TrustedIssuer;
 import io.davit.apiserver.request.Query;
 import io.davit.console.IdentityProvider;
-import io.davit.console.oidc.PendingLogins.PendingLogin;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
+import io.davit.model.json.Json;
+import io.davit.registry.request.Caller;
 import java.net.URI;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.util.Base64;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.security.crypto.keygen.Base64StringKeyGenerator;
 import org.springframework.security.crypto.keygen.StringKeyGenerator;
 import org.springframework.security.oauth2.client.authentication.OAuth2LoginAuthenticationToken;
@@ -25,12 +33,18 @@ import org.springframework.security.oauth2.client.registration.ClientRegistratio
 import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestCustomizers;
 import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
 import org.springframework.security.oauth2.core.OAuth2Error;
+import org.springframework.security.oauth2.core.OAuth2Token;
+import org.springframework.security.oauth2.core.endpoint.OAuth2AccessTokenResponse;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationExchange;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequest;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationResponse;
 import org.springframework.security.oauth2.core.endpoint.PkceParameterNames;
 import org.springframework.security.oauth2.core.oidc.endpoint.OidcParameterNames;
 import org.springframework.security.oauth2.core.oidc.user.DefaultOidcUser;
+import org.springframework.security.oauth2.core.oidc.user.OidcUser;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.web.util.UriComponentsBuilder;
+import org.springframework.web.util.UriUtils;
 
 /**
  * Signs users in with the authorization code flow, protected by PKCE, a state and a nonce. The provider is a {@link
@@ -41,20 +55,23 @@ import org.springframework.security.oauth2.core.oidc.user.DefaultOidcUser;
  */
 public final class OidcProvider implements IdentityProvider {
 
+    private static final Logger LOG = LoggerFactory.getLogger(OidcProvider.class);
+    private static final String OFFLINE_ACCESS = "offline_access";
     private static final StringKeyGenerator RANDOM =
             new Base64StringKeyGenerator(Base64.getUrlEncoder().withoutPadding());
 
     private final OidcSettings settings;
     private final Supplier<List<TrustedIssuer>> issuers;
     private final Clock clock;
-    private final PendingLogins pendingLogins;
+
+    /** What the authorization response and the ID token are checked against. */
+    private record PendingLogin(String redirectUri, String state, String nonce, String codeVerifier, boolean offline) {}
 
     /** @param issuers supplies the current issuers, which change when the authentication configuration is reloaded */
     public OidcProvider(OidcSettings settings, Supplier<List<TrustedIssuer>> issuers, Clock clock) {
         this.settings = settings;
         this.issuers = issuers;
         this.clock = clock;
-        this.pendingLogins = new PendingLogins(clock);
     }
 
     @Override
@@ -63,24 +80,125 @@ public final class OidcProvider implements IdentityProvider {
     }
 
     @Override
-    public Redirect start(String redirectUri) {
+    public Redirect start(String redirectUri, boolean silent) {
+        return redirect(redirectUri, !silent, silent);
+    }
+
+    private Redirect redirect(String redirectUri, boolean allowOffline, boolean silent) {
+        ClientRegistration registration = Discovery.registration(issuer(), settings);
+        Set<String> scopes = new LinkedHashSet<>(registration.getScopes());
+        if (!allowOffline) {
+            scopes.remove(OFFLINE_ACCESS);
+        }
+        boolean offline = scopes.contains(OFFLINE_ACCESS);
         String state = RANDOM.generateKey();
         String nonce = RANDOM.generateKey();
-        OAuth2AuthorizationRequest.Builder builder = request(
-                        Discovery.registration(issuer(), settings), redirectUri, state)
+        OAuth2AuthorizationRequest.Builder builder = request(registration, redirectUri, state)
+                .scopes(scopes)
                 .additionalParameters(Map.of(OidcParameterNames.NONCE, hash(nonce)));
+        if (offline || silent) {
+            // Without consent, a provider must ignore offline_access (OpenID Connect Core, section 11).
+            builder.additionalParameters(Map.of("prompt", silent ? "none" : "consent"));
+        }
         OAuth2AuthorizationRequestCustomizers.withPkce().accept(builder);
         OAuth2AuthorizationRequest request = builder.build();
         String verifier = Objects.requireNonNull(request.getAttribute(PkceParameterNames.CODE_VERIFIER));
         return new Redirect(
                 request.getAuthorizationRequestUri(),
-                pendingLogins.encrypt(new PendingLogin(redirectUri, state, nonce, verifier)));
+                Json.mapper().writeValueAsString(new PendingLogin(redirectUri, state, nonce, verifier, offline)));
+    }
+
+    /**
+     * Repeats a rejected login once without {@code offline_access}. Providers that support the scope may deny it to a
+     * client or a user, at either endpoint and with different error codes.
+     */
+    @Override
+    public Step complete(String secrets, Query query) {
+        PendingLogin pending = Json.mapper().readValue(secrets, PendingLogin.class);
+        // first, so that a link cannot make the console display an error of its choice
+        if (!query.first("state").equals(pending.state())) {
+            throw new ApiException(
+                    Reason.UNAUTHORIZED, "the response belongs to another login (its state differs); try again");
+        }
+        try {
+            return redeem(pending, response(pending, query));
+        } catch (ApiException e) {
+            if (pending.offline() && e.reason() == Reason.UNAUTHORIZED) {
+                return redirect(pending.redirectUri(), false, false);
+            }
+            throw e;
+        }
     }
 
     @Override
-    public Login complete(String encrypted, Query query) {
-        PendingLogin pending = pendingLogins.decrypt(encrypted);
-        OAuth2AuthorizationResponse response = response(pending, query);
+    public Caller user(Tokens tokens) {
+        return IdTokenDecoder.verify(issuer(Reason.UNAUTHORIZED), tokens.idToken());
+    }
+
+    /** Leaves the signature to {@link #user}, so that a failure to fetch the keys cannot lose a new refresh token. */
+    @Override
+    public Tokens refresh(Tokens tokens) {
+        TrustedIssuer issuer = issuer(Reason.UNAUTHORIZED);
+        ClientRegistration registration = Discovery.registration(issuer, settings);
+        OAuth2AccessTokenResponse response = new TokenClient(issuer).refresh(registration, tokens.refreshToken());
+        if (!(response.getAdditionalParameters().get(OidcParameterNames.ID_TOKEN) instanceof String encoded)) {
+            throw new ApiException(Reason.UNAUTHORIZED, "the provider's refresh response has no ID token");
+        }
+        Jwt refreshed = new IdTokenDecoder(issuer, registration, clock).decodeUnverified(encoded);
+        if (!tokens.subject().equals(refreshed.getSubject())) {
+            throw new ApiException(Reason.UNAUTHORIZED, "the refreshed ID token has another subject");
+        }
+        return tokens(tokens.subject(), refreshed, response.getRefreshToken());
+    }
+
+    @Override
+    public void revoke(Tokens tokens) {
+        if (!tokens.refreshToken().isEmpty()) {
+            Thread.ofVirtual().name("console").start(() -> revokeNow(tokens));
+        }
+    }
+
+    private void revokeNow(Tokens tokens) {
+        try {
+            ClientRegistration registration = Discovery.registration(issuer(), settings);
+            Discovery.endpoint(registration, "revocation_endpoint")
+                    .ifPresent(endpoint ->
+                            new TokenClient(issuer()).revoke(endpoint, registration, tokens.refreshToken()));
+        } catch (ApiException e) {
+            LOG.warn(
+                    "failed to revoke a refresh token subject={} reason={}", Json.quote(tokens.subject()), e.message());
+        }
+    }
+
+    @Override
+    public Optional<String> logoutUrl(Tokens tokens, String returnUri) {
+        if (!settings.logout()) {
+            return Optional.empty();
+        }
+        try {
+            return Discovery.endpoint(Discovery.registration(issuer(), settings), "end_session_endpoint")
+                    .map(endpoint -> UriComponentsBuilder.fromUriString(endpoint)
+                            .queryParam("id_token_hint", tokens.idToken())
+                            .queryParam("client_id", UriUtils.encode(settings.clientId(), UTF_8))
+                            .queryParam("post_logout_redirect_uri", UriUtils.encode(returnUri, UTF_8))
+                            .build()
+                            .toUriString());
+        } catch (ApiException e) {
+            LOG.warn(
+                    "failed to sign out at the issuer subject={} reason={}", Json.quote(tokens.subject()), e.message());
+            return Optional.empty();
+        }
+    }
+
+    private static Tokens tokens(String subject, OAuth2Token idToken, @Nullable OAuth2Token refreshToken) {
+        return new Tokens(
+                subject,
+                idToken.getTokenValue(),
+                Objects.requireNonNull(idToken.getExpiresAt()),
+                refreshToken == null ? "" : refreshToken.getTokenValue());
+    }
+
+    private Tokens redeem(PendingLogin pending, OAuth2AuthorizationResponse response) {
         TrustedIssuer issuer = issuer();
         ClientRegistration registration = Discovery.registration(issuer, settings);
         OAuth2AuthorizationRequest request = request(registration, pending.redirectUri(), pending.state())
@@ -96,7 +214,9 @@ public final class OidcProvider implements IdentityProvider {
             OAuth2LoginAuthenticationToken result =
                     (OAuth2LoginAuthenticationToken) provider.authenticate(new OAuth2LoginAuthenticationToken(
                             registration, new OAuth2AuthorizationExchange(request, response)));
-            return new OidcLogin(Objects.requireNonNull(result), this::issuer, settings.logout(), clock);
+            OidcUser user = (OidcUser)
+                    Objects.requireNonNull(Objects.requireNonNull(result).getPrincipal());
+            return tokens(user.getName(), user.getIdToken(), result.getRefreshToken());
         } catch (OAuth2AuthenticationException e) {
             throw new ApiException(
                     Reason.UNAUTHORIZED,
@@ -104,12 +224,7 @@ public final class OidcProvider implements IdentityProvider {
         }
     }
 
-    /** Checks the state first, so that a link cannot make the console display an error of its choice. */
     private OAuth2AuthorizationResponse response(PendingLogin pending, Query query) {
-        if (!query.first("state").equals(pending.state())) {
-            throw new ApiException(
-                    Reason.UNAUTHORIZED, "the response belongs to another login (its state differs); try again");
-        }
         if (!query.first("error").isBlank()) {
             OAuth2Error error = new OAuth2Error(query.first("error"), query.first("error_description"), null);
             throw new ApiException(
@@ -125,12 +240,15 @@ public final class OidcProvider implements IdentityProvider {
     }
 
     private TrustedIssuer issuer() {
+        return issuer(Reason.SERVICE_UNAVAILABLE);
+    }
+
+    private TrustedIssuer issuer(Reason ifRemoved) {
         return issuers.get().stream()
                 .filter(issuer -> issuer.url().equals(settings.issuer()))
                 .findFirst()
                 .orElseThrow(() -> new ApiException(
-                        Reason.SERVICE_UNAVAILABLE,
-                        settings.issuer() + " is no longer in the server's authentication configuration"));
+                        ifRemoved, settings.issuer() + " is no longer in the server's authentication configuration"));
     }
 
     private static OAuth2AuthorizationRequest.Builder request(

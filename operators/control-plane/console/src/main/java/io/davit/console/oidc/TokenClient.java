@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.Function;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpStatusCode;
@@ -24,6 +25,7 @@ import org.springframework.security.oauth2.client.endpoint.RestClientRefreshToke
 import org.springframework.security.oauth2.client.http.OAuth2ErrorResponseErrorHandler;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.oauth2.core.ClientAuthenticationMethod;
+import org.springframework.security.oauth2.core.OAuth2AccessToken;
 import org.springframework.security.oauth2.core.OAuth2AuthorizationException;
 import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.core.OAuth2RefreshToken;
@@ -39,6 +41,8 @@ import org.springframework.web.client.RestClientException;
 final class TokenClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Set<String> TEMPORARY_ERRORS =
+            Set.of("server_error", "temporarily_unavailable", "invalid_token_response");
 
     private final TrustedIssuer issuer;
 
@@ -50,15 +54,19 @@ final class TokenClient {
         return tokens(new RestClientAuthorizationCodeTokenResponseClient(), request);
     }
 
-    OAuth2AccessTokenResponse refresh(OAuth2RefreshTokenGrantRequest request) {
+    OAuth2AccessTokenResponse refresh(ClientRegistration client, String token) {
+        // Spring Security requires the previous access token, but does not send it.
+        OAuth2AccessToken unused = new OAuth2AccessToken(OAuth2AccessToken.TokenType.BEARER, "unused", null, null);
+        OAuth2RefreshTokenGrantRequest request =
+                new OAuth2RefreshTokenGrantRequest(client, unused, new OAuth2RefreshToken(token, null));
         return tokens(new RestClientRefreshTokenTokenResponseClient(), request);
     }
 
     /** Revokes a token (RFC 7009), for which Spring Security has no client. */
-    void revoke(String endpoint, ClientRegistration client, OAuth2RefreshToken token) {
+    void revoke(String endpoint, ClientRegistration client, String token) {
         ClientAuthenticationMethod method = client.getClientAuthenticationMethod();
         MultiValueMap<String, String> form = new LinkedMultiValueMap<>();
-        form.add("token", token.getTokenValue());
+        form.add("token", token);
         form.add("token_type_hint", "refresh_token");
         call(rest -> rest.post()
                 .uri(URI.create(endpoint))
@@ -122,7 +130,13 @@ final class TokenClient {
         if (cause instanceof HttpClientErrorException.Unauthorized) {
             return new ApiException(Reason.UNAUTHORIZED, issuer.url() + " rejected the console's client ID or secret");
         }
-        if (cause instanceof OAuth2AuthorizationException rejected) {
+        // RFC 6749 specifies status 400, but some providers use 403.
+        if (cause instanceof HttpClientErrorException.Forbidden forbidden
+                && forbidden.getResponseBodyAsString().contains("invalid_grant")) {
+            return new ApiException(Reason.UNAUTHORIZED, issuer.url() + " rejected the token request: invalid_grant");
+        }
+        if (cause instanceof OAuth2AuthorizationException rejected
+                && !TEMPORARY_ERRORS.contains(rejected.getError().getErrorCode())) {
             return new ApiException(
                     Reason.UNAUTHORIZED,
                     issuer.url() + " rejected the token request: " + describe(rejected.getError()));

@@ -4,6 +4,10 @@ import { t } from '../texts.js';
 
 const STORED = 'key';
 const PENDING = 'login';
+const RENEW_AT = 'renewAt';
+
+/** Allows for the delay of the response that reported a token's lifetime. */
+const EXPIRY_LEEWAY_SECONDS = 5;
 const OTHER_TABS_ANSWER_WITHIN = 100;
 const tabs = new BroadcastChannel('davit-console');
 
@@ -12,12 +16,19 @@ export const session = shared(undefined);
 
 export const key = () => sessionStorage.getItem(STORED) ?? '';
 
+const stored = () => ({ key: key(), renewAt: Number(sessionStorage.getItem(RENEW_AT)) });
+
+function store(state) {
+  sessionStorage.setItem(STORED, state.key);
+  sessionStorage.setItem(RENEW_AT, state.renewAt ?? 0);
+}
+
 // Tabs share the cookie, so they share its key, too.
 tabs.onmessage = ({ data }) => {
   if (data.wanted) {
-    if (key()) tabs.postMessage({ key: key() });
+    if (key()) tabs.postMessage(stored());
   } else if (data.key !== key()) {
-    sessionStorage.setItem(STORED, data.key);
+    store(data);
     if (session.get()) location.reload();
   }
 };
@@ -31,10 +42,20 @@ async function call(method, headers, path = 'session') {
 
 const describe = () => call('GET', { 'Davit-Console-Key': key() });
 
+function visitProvider({ location: target, pending }, silent) {
+  sessionStorage.setItem(PENDING, JSON.stringify({ pending, silent, view: location.hash }));
+  location.assign(target);
+}
+
 async function begin(headers, path) {
   const begun = await call('POST', headers, path);
-  sessionStorage.setItem(STORED, begun.key);
-  tabs.postMessage({ key: begun.key });
+  if (begun.location) {
+    visitProvider(begun);
+    return;
+  }
+  const renewIn = begun.expiresIn - EXPIRY_LEEWAY_SECONDS;
+  store({ key: begun.key, renewAt: renewIn > 0 ? Date.now() + renewIn * 1000 : 0 });
+  tabs.postMessage(stored());
   session.set(await describe());
 }
 
@@ -51,31 +72,45 @@ export async function signInWithProvider() {
   const started = await call('POST', {}, 'login').catch(error => {
     throw loginFailure(error);
   });
-  sessionStorage.setItem(PENDING, JSON.stringify({ pending: started.pending, view: location.hash }));
-  location.assign(started.location);
+  visitProvider(started);
+}
+
+/** Shows the sign-in page, unless the provider can renew a login that expired for lack of a refresh token. It is tried once. */
+async function renewOrShow(signedOut) {
+  const { renewAt } = stored();
+  store({ key: key() });
+  if (!renewAt || Date.now() < renewAt) {
+    session.set(signedOut);
+    return;
+  }
+  session.set(undefined);
+  await call('POST', {}, 'login?silent=true').then(started => visitProvider(started, true), () => session.set(signedOut));
 }
 
 /** Removes the provider's response from the URL, and returns to the view at which the login started. */
 async function completeLogin() {
   const response = location.search.slice(1);
-  const { pending, view = '' } = JSON.parse(sessionStorage.getItem(PENDING) ?? '{}');
+  const { pending, silent, view = '' } = JSON.parse(sessionStorage.getItem(PENDING) ?? '{}');
   sessionStorage.removeItem(PENDING);
   history.replaceState(null, '', `./${view}`);
   dispatchEvent(new HashChangeEvent('hashchange'));
   if (!pending) throw new Error(t.signIn.notStarted);
-  await begin({ 'Davit-Console-Login': pending, 'Davit-Console-Callback': response }, 'callback');
+  await begin({ 'Davit-Console-Login': pending, 'Davit-Console-Callback': response }, 'callback').catch(async error => {
+    if (!silent) throw error;
+    session.set({ ...await describe(), ended: true });
+  });
 }
 
 export async function signOut() {
   const ended = await call('DELETE', { 'Davit-Console-Key': key() });
-  sessionStorage.setItem(STORED, '');
+  store({ key: '' });
   tabs.postMessage({ key: '' });
   if (ended.location) location.assign(ended.location);
   else location.reload();
 }
 
 export function sessionEnded() {
-  if (session.get()?.signedIn) session.set({ ...session.get(), signedIn: false, ended: true, error: undefined });
+  if (session.get()?.signedIn) renewOrShow({ ...session.get(), signedIn: false, ended: true, error: undefined });
 }
 
 export async function resume() {
@@ -92,8 +127,10 @@ export async function resume() {
     const state = await describe();
     if (fresh && !state.signedIn && !state.local) {
       await signInAsIs().catch(() => session.set(state));
-    } else {
+    } else if (state.signedIn) {
       session.set(state);
+    } else {
+      await renewOrShow(state);
     }
   } catch (error) {
     session.set({ error });

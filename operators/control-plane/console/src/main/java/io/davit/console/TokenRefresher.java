@@ -1,0 +1,116 @@
+package io.davit.console;
+
+import io.davit.apiserver.security.Frontend.Visitor;
+import io.davit.console.ExpiringSecretStore.Stored;
+import io.davit.console.IdentityProvider.Tokens;
+import io.davit.console.Session.Refresh;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import io.davit.model.json.Json;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the ID tokens of sessions valid. A provider may accept each refresh token only once, so a request records its
+ * attempt in the session first, and other requests on any server wait for the result.
+ */
+final class TokenRefresher {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TokenRefresher.class);
+
+    /** Keeps a token from expiring between the decision not to refresh it and its verification. */
+    private static final Duration REFRESH_AHEAD = Duration.ofSeconds(10);
+
+    /** Exceeds the timeouts of the calls to the provider, so it elapses only if a server has stopped. */
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(40);
+
+    private static final Duration RETRY_BACKOFF = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    private final ExpiringSecretStore store;
+    private final IdentityProvider provider;
+    private final Clock clock;
+
+    TokenRefresher(ExpiringSecretStore store, IdentityProvider provider, Clock clock) {
+        this.store = store;
+        this.provider = provider;
+        this.clock = clock;
+    }
+
+    /**
+     * Returns the session's user with a valid ID token, or empty if the session has ended.
+     *
+     * @throws ApiException if the provider is unavailable, which does not end the session
+     */
+    Optional<Visitor> user(String secret, Stored stored) {
+        try {
+            return current(secret, stored)
+                    .map(tokens -> new Visitor(provider.user(tokens), tokens.idToken(), Instant.MAX));
+        } catch (ApiException e) {
+            if (e.reason() != Reason.UNAUTHORIZED) {
+                throw e;
+            }
+            LOG.warn(
+                    "ended a console session user={} reason={}",
+                    Json.quote(stored.session().visitor().caller().name()),
+                    e.message());
+            store.take(secret).map(Session::tokens).ifPresent(provider::revoke);
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Tokens> current(String secret, Stored first) {
+        for (Optional<Stored> read = Optional.of(first); read.isPresent(); read = store.find(secret)) {
+            Session session = read.get().session();
+            Tokens tokens = Objects.requireNonNull(session.tokens());
+            Instant now = clock.instant();
+            if (tokens.refreshToken().isEmpty()
+                    || now.plus(REFRESH_AHEAD).isBefore(tokens.expiry())
+                    || !tokens.equals(first.session().tokens())) {
+                return Optional.of(tokens);
+            }
+            Refresh attempt = session.refresh();
+            if (attempt == null || now.isAfter(attempt.until())) {
+                Optional<Tokens> refreshed = store.replace(
+                                secret, read.get(), session.with(new Refresh(now.plus(ATTEMPT_TIMEOUT), "")))
+                        .flatMap(locked -> refresh(secret, locked, tokens));
+                if (refreshed.isPresent()) {
+                    return refreshed;
+                }
+            } else if (attempt.failure().isEmpty()) {
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            } else {
+                throw new ApiException(Reason.SERVICE_UNAVAILABLE, attempt.failure());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns empty if the session has changed or ended in the meantime. */
+    private Optional<Tokens> refresh(String secret, Stored locked, Tokens tokens) {
+        try {
+            Tokens refreshed = provider.refresh(tokens);
+            if (store.replace(secret, locked, locked.session().with(refreshed)).isPresent()) {
+                return Optional.of(refreshed);
+            }
+            if (store.find(secret).isEmpty()) {
+                provider.revoke(refreshed);
+            }
+            return Optional.empty();
+        } catch (ApiException e) {
+            if (e.reason() != Reason.UNAUTHORIZED) {
+                store.replace(
+                        secret,
+                        locked,
+                        locked.session().with(new Refresh(clock.instant().plus(RETRY_BACKOFF), e.message())));
+            }
+            throw e;
+        }
+    }
+}
