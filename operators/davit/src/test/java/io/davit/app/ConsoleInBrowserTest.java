@@ -108,6 +108,7 @@ class ConsoleInBrowserTest {
         show("overview?ns=shop");
         browser.see(".simple tr", "greedy");
         browser.see(".chart", "Memory");
+        browser.see(".chart", "allocatable");
         browser.inspect("overview");
         browser.click(".simple a", "Pod greedy");
         browser.see(".verdict", "needs more memory than its limit of 100Mi");
@@ -115,6 +116,40 @@ class ConsoleInBrowserTest {
         browser.click(".tabs a", "Events");
         browser.see(".simple tr", "Successfully assigned shop/greedy");
         browser.inspect("events");
+    }
+
+    @Test
+    void listsOnlyThePodsThatAWorkloadOwns() {
+        apply(deployment("blog", 2, "blog:1"));
+        apply(deployment("blog", 1, "blog:2").replace("name: blog", "name: blog-canary"));
+        show("object/deployments.apps/shop/blog-canary");
+        browser.see("[aria-label=Pods] tr", "Running");
+
+        show("object/deployments.apps/shop/blog");
+
+        browser.await("document.querySelectorAll('[aria-label=Pods] tbody tr').length === 2");
+        assertThat(browser.text("main")).doesNotContain("canary");
+        show("object/deployments.apps/shop/web");
+        browser.see(".chart", "request");
+        browser.inspect("workload");
+    }
+
+    @Test
+    void showsTheRulesOfAnIngress() {
+        apply("""
+                {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: front, namespace: shop},
+                 spec: {tls: [{hosts: [shop.example], secretName: front}],
+                        defaultBackend: {resource: {apiGroup: example.com, kind: Bucket, name: pages}},
+                        rules: [{host: empty.example}, {host: shop.example, http: {paths: [
+                          {path: /cart, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}}
+                """);
+        show("object/ingresses.networking.k8s.io/shop/front");
+        browser.see(".simple tr", "/cart");
+        browser.see(".simple tr", "Bucket pages");
+        browser.see(".facts a", "Secret front");
+        browser.inspect("ingress");
+        browser.click(".simple a", "Service web");
+        browser.see("h1", "web");
     }
 
     @Test
@@ -583,11 +618,17 @@ class ConsoleInBrowserTest {
                 {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: scaler, namespace: shop},
                  roleRef: {kind: Role, name: scaler}, subjects: [{kind: User, name: vera}]}
                 """);
+        show("overview");
         signOut();
         browser.inspect("sign-in");
         enter(code(user(directory, "vera", "view")));
         try {
             browser.see(".topbar", "vera");
+            browser.see(".heading .note", "shop");
+            browser.see(".simple tr", "greedy");
+            browser.see(".chart", "Memory");
+            assertThat(browser.text("main")).doesNotContain("cannot", "forbidden");
+            browser.inspect("overview-of-one-namespace");
             show("list/secrets?ns=shop");
             browser.see(".problem", "User \"vera\" cannot list resource \"secrets\"");
             show("object/pods/shop/greedy");

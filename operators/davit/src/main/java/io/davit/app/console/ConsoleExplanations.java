@@ -59,6 +59,10 @@ public record ConsoleExplanations(
     private static final ScanReports.Limits FINDINGS = new ScanReports.Limits(500, 2000);
 
     public JsonNode answer(String topic, Query query) {
+        if (topic.equals("namespaces")) {
+            // The Kubernetes API cannot list a user's namespaces, so the kubeconfig's is the only candidate.
+            return Json.array().add(access.namespace());
+        }
         try (RawApiClient api = new RawApiClient(access)) {
             return topic.equals("policies")
                     ? verdicts(api, query.flag("readyMade"))

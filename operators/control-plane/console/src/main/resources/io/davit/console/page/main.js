@@ -1,5 +1,6 @@
 // The entry point: renders the frame around the view that the URL selects.
 import { html, render, useAsync, useEffect, useErrorBoundary, useRef, useState } from './ui.js';
+import { ownNamespaces } from './api/access.js';
 import { discover, kindById, kinds } from './api/kinds.js';
 import { resume, session } from './api/session.js';
 import { hasHistory } from './api/time.js';
@@ -45,6 +46,11 @@ function Frame() {
   const known = kinds.use().length > 0;
   // an unknown kind's CRD may have just been created
   const discovery = useAsync(discover, [known && kindId && !kindById(kindId) ? kindId : ''], 30_000);
+  const own = useAsync(async signal => {
+    const names = await ownNamespaces(signal);
+    if (names.length > 0 && !route.get().namespace) adjust({ ns: names[0] });
+    return names;
+  }, []);
   const [menuOpen, setMenuOpen] = useState(false);
   const main = useRef();
   const place = [view, ...parts.slice(1, 4)].join('/');
@@ -58,10 +64,10 @@ function Frame() {
   }, [wanted]);
   return html`<div class="frame ${at ? 'past' : ''} ${menuOpen ? 'menu-open' : ''}">
     <button class="skip" onClick=${() => main.current.focus()}>${t.skip}</button>
-    <${TopBar} namespace=${namespace} at=${at} menuOpen=${menuOpen} onMenu=${() => setMenuOpen(!menuOpen)} />
+    <${TopBar} namespace=${namespace} ownNamespaces=${own.value} at=${at} menuOpen=${menuOpen} onMenu=${() => setMenuOpen(!menuOpen)} />
     <${Sidebar} view=${view} kindId=${kindId} onChosen=${() => setMenuOpen(false)} />
     <main ref=${main} tabindex="-1">
-      ${known
+      ${known && (namespace || !own.loading)
         ? html`<${View} key=${view === 'object' ? place : `${place}?${namespace}`} view=${view} kind=${kindById(kindId)} parts=${parts} params=${params} namespace=${namespace} at=${at} />`
         : html`<${Problem} error=${discovery.error} />`}
       <${Notice} />

@@ -113,7 +113,8 @@ export const t = {
   overview: {
     attention: 'Needs attention',
     columns: ['Object', 'State'],
-    nothingWrong: 'All pods, Deployments and nodes are healthy.',
+    nothingWrong: 'Everything above is healthy.',
+    nothingListable: 'To get started, enter a namespace that you have access to at the top, or select a kind in the menu.',
     recent: 'Recent changes by users',
     ready: ratio => `${ratio} ready`,
     well: 'all healthy',
@@ -185,11 +186,24 @@ export const t = {
     memory: 'Memory',
     request: 'request',
     allocatable: 'allocatable',
+    used: percent => `${percent}% used`,
     peak: value => `peak ${value}`,
     summary: (title, last, least, most, since) => `${title}: ${last}, between ${least} and ${most} since ${since}`,
     none: reason => `No metrics: ${reason}`,
     noServer: 'the cluster does not serve metrics.k8s.io.',
     notThen: 'Usage is sampled while the console is open, and there is no sample for this time.',
+  },
+
+  ingress: {
+    rules: 'Rules',
+    columns: ['Host', 'Path', 'Path type', 'Backend', 'Port'],
+    noRules: 'No rule has a path.',
+    defaultBackend: 'Default backend',
+    class: 'Class',
+    address: 'Address',
+    noAddress: 'No controller has reported an address. See the Events tab.',
+    tls: 'TLS',
+    defaultCertificate: 'the controller’s default certificate',
   },
 
   rollout: {

@@ -8,6 +8,7 @@ import io.davit.apiserver.security.Frontend.Visitor;
 import io.davit.app.cli.CommandException;
 import io.davit.app.client.ClientConfig;
 import io.davit.app.console.ConsoleExplanations;
+import io.davit.app.console.UserNamespaces;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
 import io.davit.app.history.Timeline;
@@ -76,6 +77,7 @@ public final class ConsoleFlag {
         DavitServer server = now.server();
         return switch (topic) {
             case "revisions" -> new Timeline(server.registry()).revisions(query);
+            case "namespaces" -> UserNamespaces.of(visitor.caller(), server.registry());
             case "changes" -> new Timeline(server.registry()).changes(query, visitor.caller());
             default -> new ConsoleExplanations(accessAs(visitor, server), now.schedulers()).answer(topic, query);
         };

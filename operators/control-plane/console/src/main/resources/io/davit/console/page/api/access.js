@@ -1,6 +1,6 @@
 // What the user may do, according to SelfSubjectAccessReviews, as in `kubectl auth can-i`.
 import { useAsync } from '../ui.js';
-import { json } from './client.js';
+import { ask, json } from './client.js';
 import { key } from './session.js';
 
 const CACHED_FOR = 30_000;
@@ -20,6 +20,14 @@ function review(resourceAttributes) {
     setTimeout(() => reviews.delete(id), CACHED_FOR);
   }
   return reviews.get(id);
+}
+
+/** Returns the known namespaces of a user who may not list the pods of all; otherwise none. */
+export async function ownNamespaces(signal) {
+  const listsPods = namespace => review({ verb: 'list', resource: 'pods', namespace });
+  if (await listsPods()) return [];
+  const names = await ask('namespaces', {}, signal);
+  return names.length > 0 && await listsPods(names[0]) ? names : [];
 }
 
 /** Takes a list of required permissions for each control, and returns whether the user has them: undefined until that is known. */

@@ -4,17 +4,18 @@ import { url } from '../api/client.js';
 import { isMap } from '../model/changes.js';
 import { clock, itemsOf, quantity, selectorText, toneOf, toneOfCondition } from '../model/format.js';
 import { Ago, Badge, Card, Facts, Quiet, Reference, SimpleTable } from '../parts/basics.js';
-import { Usage } from '../parts/chart.js';
+import { Usage, limitsOf } from '../parts/chart.js';
 import { Explanation } from '../parts/explanation.js';
 import { link } from '../route.js';
 import { t } from '../texts.js';
 import { Autoscaler } from './autoscaler.js';
 import { BackupProof, BackupRuns } from './backups.js';
 import { CronJob } from './cronjob.js';
+import { Ingress } from './ingress.js';
 import { Environment, Network, containersOf } from './pod.js';
 import { Reconciles } from './reconciles.js';
 import { Secret } from './secret.js';
-import { Pods, Rollout } from './workload.js';
+import { OwnedPods, Pods, Rollout, requestsOf } from './workload.js';
 
 const LONGEST_ANNOTATION = 200;
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -81,17 +82,14 @@ function Data({ object: { data = {} } }) {
     <${Facts} facts=${Object.entries(data).map(([key, value]) => [key, html`<code class="message">${value}</code>`])} /><//>`;
 }
 
-const limitsOf = (label, amount) => Object.fromEntries(['cpu', 'memory'].map(name => [name, { label, value: amount(name) }]));
-
 function ofPod(props) {
   const { metadata, spec } = props.object;
-  const requests = limitsOf(t.usage.request, name => spec.containers.reduce((sum, each) => sum + quantity(each.resources?.requests?.[name]), 0));
   return html`<${Why} topic="pod" folded ...${props} />
     ${!spec.nodeName && html`<${Why} title=${t.why.scheduling} topic="schedule" ...${props} />`}
     <${Containers} ...${props} />
     <${Network} ...${props} />
     <${Environment} ...${props} />
-    <${Usage} path=${`namespaces/${metadata.namespace}/pods/${metadata.name}`} limits=${requests} />
+    <${Usage} path=${`namespaces/${metadata.namespace}/pods/${metadata.name}`} limits=${requestsOf([props.object])} />
     ${spec.nodeName && html`<${Placement} ...${props} />`}`;
 }
 
@@ -126,7 +124,8 @@ function ofService(props) {
     ${ofSelectingPods(props)}`;
 }
 
-const withRollout = props => html`<${Rollout} ...${props} />${ofSelectingPods(props)}`;
+const ofWorkload = props => html`<${OwnedPods} ...${props} />`;
+const withRollout = props => html`<${Rollout} ...${props} />${ofWorkload(props)}`;
 
 const CARDS = new Map(Object.entries({
   pods: ofPod,
@@ -138,8 +137,9 @@ const CARDS = new Map(Object.entries({
   'deployments.apps': withRollout,
   'statefulsets.apps': withRollout,
   'daemonsets.apps': withRollout,
-  'replicasets.apps': ofSelectingPods,
-  'jobs.batch': ofSelectingPods,
+  'replicasets.apps': ofWorkload,
+  'jobs.batch': ofWorkload,
+  'ingresses.networking.k8s.io': props => html`<${Ingress} ...${props} />`,
   'cronjobs.batch': props => html`<${CronJob} ...${props} />`,
   'autoscalers.davit.io': props => html`<${Autoscaler} ...${props} /><${Why} topic="davit-autoscaler" every=${15_000} ...${props} />`,
   'horizontalpodautoscalers.autoscaling': props => html`<${Autoscaler} ...${props} /><${Why} topic="autoscaler" every=${15_000} ...${props} />`,

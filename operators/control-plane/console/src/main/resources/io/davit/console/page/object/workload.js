@@ -1,10 +1,12 @@
 // The progress of a rollout, and the pods or Jobs of a workload.
 import { html } from '../ui.js';
+import { url } from '../api/client.js';
 import { kindById } from '../api/kinds.js';
 import { useTable } from '../api/live.js';
 import { useClock } from '../api/time.js';
-import { age } from '../model/format.js';
+import { age, quantity, selectorText } from '../model/format.js';
 import { Card, Problem, Quiet, SimpleTable } from '../parts/basics.js';
+import { Usage, limitsOf } from '../parts/chart.js';
 import { cellOf } from '../parts/table.js';
 import { objectLink } from '../route.js';
 import { t } from '../texts.js';
@@ -38,9 +40,7 @@ export function Rollout({ object }) {
   <//>`;
 }
 
-/** The newest objects of a kind that match the list options and `filter`. */
-export function Related({ kindId, title, empty, filter = () => true, ...options }) {
-  const { columns, rows, loading, error } = useTable(kindById(kindId), options);
+function Newest({ kindId, title, empty, filter = () => true, table: { columns, rows, loading, error } }) {
   const now = useClock();
   const shown = columns.map((column, index) => ({ ...column, index })).filter(column => !column.priority || column.name === 'Node');
   const cell = row => column => {
@@ -55,4 +55,34 @@ export function Related({ kindId, title, empty, filter = () => true, ...options 
   <//>`;
 }
 
-export const Pods = options => html`<${Related} kindId="pods" title=${t.rollout.pods} empty=${t.rollout.noPods} ...${options} />`;
+/** The newest objects of a kind that match the list options and `filter`. */
+export function Related({ kindId, title, empty, filter, ...options }) {
+  return html`<${Newest} ...${{ kindId, title, empty, filter }} table=${useTable(kindById(kindId), options)} />`;
+}
+
+const PODS = { kindId: 'pods', title: t.rollout.pods, empty: t.rollout.noPods };
+
+export const Pods = options => html`<${Related} ...${PODS} ...${options} />`;
+
+export const requestsOf = pods => limitsOf(t.usage.request, name =>
+  pods.flatMap(pod => pod.spec.containers).reduce((sum, container) => sum + quantity(container.resources?.requests?.[name]), 0));
+
+const controllerOf = row => row.object.metadata.ownerReferences?.find(owner => owner.controller);
+
+/** The pods that a workload controls, and their usage. Its selector may also match the pods of others. */
+export function OwnedPods({ object: { kind, metadata: { namespace, name, uid }, spec }, at }) {
+  const labelSelector = selectorText(spec.selector);
+  const options = { namespace, labelSelector, at, whole: true };
+  const pods = useTable(kindById('pods'), options);
+  const replicaSets = useTable(kind === 'Deployment' ? kindById('replicasets.apps') : undefined, options);
+  const owners = new Set([uid, ...replicaSets.rows.filter(row => controllerOf(row)?.uid === uid).map(row => row.object.metadata.uid)]);
+  // For a user who cannot list ReplicaSets, their names have to suffice.
+  const isOwned = row => (replicaSets.error
+    ? controllerOf(row)?.name === `${name}-${row.object.metadata.labels?.['pod-template-hash']}`
+    : owners.has(controllerOf(row)?.uid));
+  const loading = pods.loading || replicaSets.loading;
+  const running = pods.rows.filter(isOwned).map(row => row.object).filter(pod => pod.status?.phase === 'Running');
+  const except = pods.rows.filter(row => !isOwned(row)).map(row => row.name);
+  return html`<${Newest} ...${PODS} filter=${isOwned} table=${{ ...pods, loading }} />
+    ${!loading && html`<${Usage} path=${url(`namespaces/${namespace}/pods`, { labelSelector })} subset=${{ id: uid, except }} limits=${requestsOf(running)} />`}`;
+}

@@ -41,9 +41,10 @@ export function Chart({ title, points, format, limit, until = Date.now(), holds 
   const line = run => `M${Math.min(x(run[0][0]), 99)} ${y(run[0][2])}${run.map(([, end, value]) => `V${y(value)}H${x(end)}`).join('')}`;
   const area = run => `${line(run)}V100H${Math.min(x(run[0][0]), 99)}Z`;
   const summary = t.usage.summary(title, format(values.at(-1)), format(Math.min(...values)), format(peak), clock(points[0][0]));
+  const share = limit?.isCapacity ? ` (${t.usage.used(Math.round((100 * values.at(-1)) / limit.value))})` : '';
   return html`<figure class="chart">
     <figcaption><span>${title}</span> <strong>${format(values.at(-1))}</strong>
-      <span class="quiet">${t.usage.peak(format(peak))}${limit?.value ? ` · ${limit.label} ${format(limit.value)}` : ''}</span></figcaption>
+      <span class="quiet">${t.usage.peak(format(peak))}${limit?.value ? ` · ${limit.label} ${format(limit.value)}${share}` : ''}</span></figcaption>
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label=${summary}>
       <path class="grid" d="M0 25H100M0 50H100M0 75H100" />
       <path class="area" d=${runs.map(area).join('')} />
@@ -54,9 +55,12 @@ export function Chart({ title, points, format, limit, until = Date.now(), holds 
   </figure>`;
 }
 
+/** Returns the `limits` of `Usage`, from the amount of each resource. */
+export const limitsOf = (label, amount) => Object.fromEntries(['cpu', 'memory'].map(name => [name, { label, value: amount(name), isCapacity: true }]));
+
 /** CPU and memory charts for a metrics API path, up to the displayed time. */
-export function Usage({ path, limits = {} }) {
-  const { samples, error } = useUsage(path);
+export function Usage({ path, limits = {}, subset }) {
+  const { samples, error } = useUsage(path, subset);
   const past = shownTime.use();
   const until = route.get().at ? past ?? 0 : Date.now();
   const shown = samples.filter(each => each.time <= until);

@@ -24,12 +24,14 @@ function chooseNamespace(ns) {
   else adjust({ ns });
 }
 
-/** Users who cannot list namespaces type the name instead. */
-function NamespaceChoice({ namespace, at }) {
+/** Users who cannot list namespaces type the name instead, or select one of their own. */
+function NamespaceChoice({ namespace, own = [], at }) {
   const names = useAsync(signal => json('/api/v1/namespaces', { accept: METADATA, query: exactly(at), signal }), [at], at ? 0 : 10_000);
   if (names.error?.code === 403) {
     return html`<form onSubmit=${submit(({ ns }) => chooseNamespace(ns.trim()))}>
-      <input name="ns" key=${namespace} aria-label=${t.namespace} placeholder=${t.namespace} defaultValue=${namespace} autocapitalize="off" /></form>`;
+      <input name="ns" key=${namespace} aria-label=${t.namespace} placeholder=${t.namespace} defaultValue=${namespace} autocapitalize="off"
+        list="own-namespaces" onChange=${event => chooseNamespace(event.target.value.trim())} />
+      <datalist id="own-namespaces">${own.map(name => html`<option value=${name} />`)}</datalist></form>`;
   }
   const all = [...new Set([...(names.value?.items ?? []).map(item => item.metadata.name), namespace])].filter(Boolean).sort();
   return html`<select aria-label=${t.namespace} value=${namespace} onChange=${event => chooseNamespace(event.target.value)}>
@@ -56,7 +58,7 @@ async function whoAmI(signal) {
   return (await json('/apis/authentication.k8s.io/v1/selfsubjectreviews', { method: 'POST', body, signal })).status.userInfo;
 }
 
-export function TopBar({ namespace, at, menuOpen, onMenu }) {
+export function TopBar({ namespace, ownNamespaces, at, menuOpen, onMenu }) {
   const [Open, setOpen] = useState();
   const user = useAsync(whoAmI, []).value;
   const open = dialog => () => setOpen(() => dialog);
@@ -64,7 +66,7 @@ export function TopBar({ namespace, at, menuOpen, onMenu }) {
   return html`<header class="topbar">
     <button class="plain menu" aria-label=${t.nav.menu} aria-expanded=${menuOpen} aria-controls="sidebar" onClick=${onMenu}>☰</button>
     <a class="brand" href=${link(['overview'])} aria-label=${t.brand}><img src="icon.svg" alt="" /><span>${t.brand}</span></a>
-    <${NamespaceChoice} namespace=${namespace} at=${at} />
+    <${NamespaceChoice} namespace=${namespace} own=${ownNamespaces} at=${at} />
     <button class="goto" onClick=${open(Palette)}><span>${t.palette.title}</span><kbd aria-hidden="true">:</kbd></button>
     <button class="plain" aria-label=${t.theme} title=${t.theme} onClick=${switchTheme}>◐</button>
     <button class="plain help" aria-label=${t.help.title} title=${t.help.title} onClick=${open(Help)}>?</button>

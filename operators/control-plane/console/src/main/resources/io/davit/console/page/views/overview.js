@@ -1,21 +1,24 @@
 // An overview of the cluster or a namespace: unhealthy objects, resource usage and recent changes.
 import { html } from '../ui.js';
+import { permission, useAllowed } from '../api/access.js';
 import { kindById, titleOf } from '../api/kinds.js';
 import { useTable } from '../api/live.js';
 import { hasHistory, useChanges } from '../api/time.js';
-import { isShort, toneOf } from '../model/format.js';
+import { isShort, quantity, toneOf } from '../model/format.js';
 import { Badge, Card, Heading, Quiet, SimpleTable } from '../parts/basics.js';
 import { Changes } from '../parts/changes.js';
-import { Usage } from '../parts/chart.js';
+import { Usage, limitsOf } from '../parts/chart.js';
 import { link, objectLink } from '../route.js';
 import { t } from '../texts.js';
 
 const MOST = 12;
 
-/** Returns `{kind, table, troubles}`, where `troubles` are the rows whose Status or Ready column is unhealthy. */
+/** Returns `{kind, table, troubles}`, where `troubles` are the rows whose Status or Ready column is unhealthy. It has no kind if the user cannot list it. */
 function useHealth(id, namespace, at) {
-  const kind = kindById(id);
-  const table = useTable(kind, { namespace, at });
+  const served = kindById(id);
+  const { list } = useAllowed(served ? { list: [permission('list', served, { namespace })] } : {});
+  const kind = list ? served : undefined;
+  const table = useTable(kind, { namespace, at, whole: id === 'nodes' });
   const [status, ready] = ['Status', 'Ready'].map(name => table.columns.findIndex(column => column.name === name));
   const troubles = table.rows.flatMap(row => {
     const word = row.cells[status] ?? '';
@@ -23,7 +26,7 @@ function useHealth(id, namespace, at) {
     if (tone === 'bad' || tone === 'busy') return [{ kind, row, tone, text: word }];
     return word !== 'Completed' && isShort(row.cells[ready]) ? [{ kind, row, tone: 'busy', text: t.overview.ready(row.cells[ready]) }] : [];
   });
-  return { kind, table, troubles };
+  return { kind, table, troubles, pending: served && list === undefined };
 }
 
 function Tile({ kind, table, troubles }) {
@@ -42,15 +45,21 @@ function Recent({ namespace, at }) {
 }
 
 export default function Overview({ namespace, at }) {
-  const all = [useHealth('pods', namespace, at), useHealth('deployments.apps', namespace, at), useHealth('nodes', namespace, at)].filter(each => each.kind);
+  const nodes = useHealth('nodes', namespace, at);
+  const wanted = [useHealth('pods', namespace, at), useHealth('deployments.apps', namespace, at), nodes];
+  const heading = html`<${Heading} title=${t.views.overview} note=${namespace || t.allNamespaces} />`;
+  if (wanted.some(each => each.pending)) return heading;
+  const all = wanted.filter(each => each.kind);
+  if (!all.length) return html`${heading}<${Quiet}>${t.overview.nothingListable}<//>`;
+  const capacity = limitsOf(t.usage.allocatable, name => nodes.table.rows.reduce((sum, row) => sum + quantity(row.object.status?.allocatable?.[name]), 0));
   const troubles = all.flatMap(each => each.troubles).sort((one, other) => (other.tone === 'bad') - (one.tone === 'bad'));
   const rows = troubles.slice(0, MOST).map(({ kind, row, tone, text }) => [
     html`<a href=${objectLink(kind.id, row.namespace, row.name)}>${kind.kind} ${row.namespace && !namespace ? row.key : row.name}</a>`,
     html`<${Badge} tone=${tone}>${text}<//>`,
   ]);
   const unreadable = all.every(each => each.table.error) && all[0]?.table.error;
-  const empty = all.some(each => each.table.loading) ? t.loading : unreadable ? `${unreadable.message}. ${namespace ? '' : t.list.tryNamespace}` : t.overview.nothingWrong;
-  return html`<${Heading} title=${t.views.overview} note=${namespace || t.allNamespaces} />
+  const empty = all.some(each => each.table.loading) ? t.loading : unreadable ? unreadable.message : t.overview.nothingWrong;
+  return html`${heading}
     <div class="tiles">${all.map(each => html`<${Tile} ...${each} />`)}</div>
     <div class="cards">
       <div class="column">
@@ -58,7 +67,7 @@ export default function Overview({ namespace, at }) {
           <${SimpleTable} label=${t.overview.attention} columns=${t.overview.columns} rows=${rows} empty=${empty} />
           ${troubles.length > MOST && html`<${Quiet}>${t.more(troubles.length - MOST)}<//>`}
         <//>
-        <${Usage} path=${namespace ? `namespaces/${encodeURIComponent(namespace)}/pods` : 'nodes'} />
+        <${Usage} path=${namespace ? `namespaces/${encodeURIComponent(namespace)}/pods` : nodes.kind ? 'nodes' : 'pods'} limits=${capacity} />
       </div>
       ${hasHistory() && html`<${Recent} namespace=${namespace} at=${at} />`}
     </div>`;
