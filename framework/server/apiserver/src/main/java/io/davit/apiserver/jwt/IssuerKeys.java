@@ -11,6 +11,7 @@ import com.nimbusds.jose.proc.SecurityContext;
 import io.davit.apiserver.webhook.BoundedCall;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
+import io.davit.model.proxy.EnvironmentProxy;
 import io.davit.pki.ClientTls;
 import java.io.IOException;
 import java.net.URI;
@@ -109,7 +110,8 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
     }
 
     private HttpClient newClient() {
-        return HttpClient.newBuilder()
+        return EnvironmentProxy.SYSTEM
+                .configure(HttpClient.newBuilder())
                 .sslContext(ClientTls.trusting(authorities, null))
                 .connectTimeout(PATIENCE)
                 .followRedirects(Redirect.NORMAL)

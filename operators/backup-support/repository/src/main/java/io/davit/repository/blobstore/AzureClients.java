@@ -14,6 +14,7 @@ import com.azure.storage.blob.BlobServiceVersion;
 import com.azure.storage.common.StorageSharedKeyCredential;
 import com.azure.storage.common.policy.RequestRetryOptions;
 import com.azure.storage.common.policy.RetryPolicyType;
+import io.davit.model.proxy.EnvironmentProxy;
 import io.davit.repository.blobstore.AzureCredentials.AccountKey;
 import io.davit.repository.blobstore.AzureCredentials.AzureCli;
 import io.davit.repository.blobstore.AzureCredentials.ClientSecret;
@@ -75,8 +76,7 @@ final class AzureClients {
     }
 
     private static HttpClient http(java.net.http.HttpClient.Builder jdk) {
-        EnvironmentProxy.SYSTEM.authenticator().ifPresent(jdk::authenticator);
-        return new JdkHttpClientBuilder(jdk.proxy(EnvironmentProxy.SYSTEM))
+        return new JdkHttpClientBuilder(EnvironmentProxy.SYSTEM.configure(jdk))
                 .connectionTimeout(Requests.CONNECT_TIMEOUT)
                 .writeTimeout(Requests.READ_TIMEOUT)
                 .responseTimeout(Requests.READ_TIMEOUT)

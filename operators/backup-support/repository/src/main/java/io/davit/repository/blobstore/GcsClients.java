@@ -14,6 +14,7 @@ import com.google.auth.oauth2.ComputeEngineCredentials;
 import com.google.auth.oauth2.GoogleCredentials;
 import com.google.auth.oauth2.ServiceAccountCredentials;
 import io.davit.model.json.Json;
+import io.davit.model.proxy.EnvironmentProxy;
 import io.davit.repository.blobstore.GcsCredentials.CredentialFile;
 import io.davit.repository.blobstore.GcsCredentials.MetadataServer;
 import io.davit.repository.blobstore.GcsCredentials.ServiceAccountKey;

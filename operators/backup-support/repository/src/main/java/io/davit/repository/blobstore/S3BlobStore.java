@@ -1,5 +1,6 @@
 package io.davit.repository.blobstore;
 
+import io.davit.model.proxy.EnvironmentProxy;
 import io.davit.pki.Authorities;
 import io.davit.pki.ClientTls;
 import io.davit.repository.error.RepositoryException;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.davit.apiserver.jwt.TrustedIssuer;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
+import io.davit.model.proxy.EnvironmentProxy;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -106,7 +107,8 @@ final class TokenClient {
 
     /** Uses a new connection, because calls are minutes apart and the CA can change between them. */
     private <T> T call(Function<RestClient, T> request) {
-        try (HttpClient http = HttpClient.newBuilder()
+        try (HttpClient http = EnvironmentProxy.SYSTEM
+                .configure(HttpClient.newBuilder())
                 .sslContext(issuer.tls())
                 .connectTimeout(TIMEOUT)
                 .build()) {

@@ -1,4 +1,4 @@
-package io.davit.repository.blobstore;
+package io.davit.model.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,6 +25,7 @@ class EnvironmentProxyTest {
         "https://[fd00::1], DIRECT",
         "https://store.test:9000, DIRECT",
         "https://store.test, HTTP",
+        "https://[::1], DIRECT",
         "https://127.0.0.1, DIRECT"
     })
     void selectsByTheSchemeAndNoProxy(URI target, Proxy.Type expected) {

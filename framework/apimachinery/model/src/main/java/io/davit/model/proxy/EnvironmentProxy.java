@@ -1,10 +1,10 @@
-package io.davit.repository.blobstore;
+package io.davit.model.proxy;
 
+import io.davit.model.name.Cidr;
+import io.davit.model.name.Ip;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.Authenticator;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
@@ -13,6 +13,7 @@ import java.net.SocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.net.http.HttpClient;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Selects a proxy from {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, as the cloud providers' CLIs do.
  * Loopback addresses and metadata servers are always reached directly.
  */
-final class EnvironmentProxy extends ProxySelector {
+public final class EnvironmentProxy extends ProxySelector {
 
-    static final EnvironmentProxy SYSTEM = new EnvironmentProxy(System.getenv());
+    public static final EnvironmentProxy SYSTEM = new EnvironmentProxy(System.getenv());
 
     private static final String ALWAYS_DIRECT = "localhost,127.0.0.0/8,::1,169.254.0.0/16,metadata.google.internal";
 
@@ -39,7 +40,7 @@ final class EnvironmentProxy extends ProxySelector {
         this.environment = environment;
     }
 
-    boolean hasHttpsProxy() {
+    public boolean hasHttpsProxy() {
         return variable("HTTPS_PROXY").isPresent();
     }
 
@@ -76,7 +77,13 @@ final class EnvironmentProxy extends ProxySelector {
         // There is no other proxy to try.
     }
 
-    HttpURLConnection open(URL url) throws IOException {
+    /** Configures a client with the proxy and its credentials. */
+    public HttpClient.Builder configure(HttpClient.Builder client) {
+        authenticator().ifPresent(client::authenticator);
+        return client.proxy(this);
+    }
+
+    public HttpURLConnection open(URL url) throws IOException {
         Proxy proxy = select(URI.create(url.getProtocol() + "://" + url.getAuthority()))
                 .getFirst();
         Optional<Authenticator> authenticator = authenticator();
@@ -86,7 +93,7 @@ final class EnvironmentProxy extends ProxySelector {
     }
 
     /** Returns an authenticator if a proxy's URL has credentials. */
-    Optional<Authenticator> authenticator() {
+    private Optional<Authenticator> authenticator() {
         if (Stream.of("HTTPS_PROXY", "HTTP_PROXY")
                 .noneMatch(name -> variable(name).orElse("").contains("@"))) {
             return Optional.empty();
@@ -107,19 +114,9 @@ final class EnvironmentProxy extends ProxySelector {
     }
 
     private static boolean isInRange(String host, String cidr) {
-        String[] parts = cidr.split("/", 2);
-        try {
-            byte[] address = InetAddress.ofLiteral(host).getAddress();
-            byte[] network = InetAddress.ofLiteral(parts[0]).getAddress();
-            int hostBits = parts.length == 1 ? 0 : address.length * Byte.SIZE - Integer.parseInt(parts[1]);
-            return address.length == network.length
-                    && new BigInteger(1, address)
-                                    .xor(new BigInteger(1, network))
-                                    .bitLength()
-                            <= hostBits;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+        Ip address = Ip.lenient(host.replaceAll("[\\[\\]]", ""));
+        Cidr range = Cidr.lenient(cidr);
+        return address != null && (range == null ? address.equals(Ip.lenient(cidr)) : range.contains(address));
     }
 
     private Optional<String> variable(String name) {

@@ -1,0 +1,5 @@
+/** Proxy selection for outgoing HTTP requests. */
+@NullMarked
+package io.davit.model.proxy;
+
+import org.jspecify.annotations.NullMarked;
