@@ -9,6 +9,8 @@ import io.davit.operator.controller.Controller;
 import io.davit.pki.ClientTls;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,7 +29,8 @@ import javax.net.ssl.SSLParameters;
  */
 public final class MetricsServer implements Controller {
 
-    private static final Key ONLY = new Key(null, "metrics");
+    private static final Key SERVER = new Key(null, "metrics");
+    private static final Key READER_ROLE = new Key(null, "system:davit-metrics-reader");
 
     @Override
     public String name() {
@@ -36,14 +39,32 @@ public final class MetricsServer implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        cluster.enqueue(ONLY);
+        cluster.enqueue(SERVER);
+        cluster.enqueue(READER_ROLE);
         return key -> {
             ApiServiceRegistration registration = new ApiServiceRegistration(cluster.client());
-            if (registration.isFree()) {
+            if (key.equals(READER_ROLE)) {
+                cluster.api().apply(readerRole(), name());
+            } else if (registration.isFree()) {
                 serve(cluster, registration);
             }
             return Result.done();
         };
+    }
+
+    /** Lets the roles {@code view}, {@code edit} and {@code admin} read metrics, as Kubernetes' metrics-server does. */
+    private static ClusterRole readerRole() {
+        return new ClusterRoleBuilder()
+                .withNewMetadata()
+                .withName(READER_ROLE.name())
+                .addToLabels("rbac.authorization.k8s.io/aggregate-to-view", "true")
+                .endMetadata()
+                .addNewRule()
+                .withApiGroups("metrics.k8s.io")
+                .withResources("pods", "nodes")
+                .withVerbs("get", "list", "watch")
+                .endRule()
+                .build();
     }
 
     private static void serve(Cluster cluster, ApiServiceRegistration registration) throws IOException {
