@@ -186,7 +186,6 @@ export const t = {
     memory: 'Memory',
     request: 'request',
     allocatable: 'allocatable',
-    used: percent => `${percent}% used`,
     peak: value => `peak ${value}`,
     summary: (title, last, least, most, since) => `${title}: ${last}, between ${least} and ${most} since ${since}`,
     none: reason => `No metrics: ${reason}`,

@@ -25,7 +25,7 @@ function runsOf(points, until, holds) {
 
 /**
  * Each value holds until the next one, for `holds` milliseconds at most. `points` are `[time, value]`, the oldest first; `limit` is `{label, value}`,
- * drawn as a dashed line.
+ * drawn as a dashed line, and with `isCapacity` also as a meter.
  */
 export function Chart({ title, points, format, limit, until = Date.now(), holds = Infinity }) {
   if (!points.length) return null;
@@ -41,10 +41,12 @@ export function Chart({ title, points, format, limit, until = Date.now(), holds 
   const line = run => `M${Math.min(x(run[0][0]), 99)} ${y(run[0][2])}${run.map(([, end, value]) => `V${y(value)}H${x(end)}`).join('')}`;
   const area = run => `${line(run)}V100H${Math.min(x(run[0][0]), 99)}Z`;
   const summary = t.usage.summary(title, format(values.at(-1)), format(Math.min(...values)), format(peak), clock(points[0][0]));
-  const share = limit?.isCapacity ? ` (${t.usage.used(Math.round((100 * values.at(-1)) / limit.value))})` : '';
+  const capacity = limit?.isCapacity && limit.value > 0 && html`<label class="meter quiet"><span>${Math.round((100 * values.at(-1)) / limit.value)}%</span>
+    <progress max=${limit.value} value=${values.at(-1)} /><span>${limit.label} ${format(limit.value)}</span></label>`;
   return html`<figure class="chart">
     <figcaption><span>${title}</span> <strong>${format(values.at(-1))}</strong>
-      <span class="quiet">${t.usage.peak(format(peak))}${limit?.value ? ` · ${limit.label} ${format(limit.value)}${share}` : ''}</span></figcaption>
+      <span class="quiet">${t.usage.peak(format(peak))}${limit?.value && !capacity ? ` · ${limit.label} ${format(limit.value)}` : ''}</span></figcaption>
+    ${capacity}
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label=${summary}>
       <path class="grid" d="M0 25H100M0 50H100M0 75H100" />
       <path class="area" d=${runs.map(area).join('')} />
@@ -62,6 +64,7 @@ export const limitsOf = (label, amount) => Object.fromEntries(['cpu', 'memory'].
 export function Usage({ path, limits = {}, subset }) {
   const { samples, error } = useUsage(path, subset);
   const past = shownTime.use();
+  if (error?.code === 403) return null;
   const until = route.get().at ? past ?? 0 : Date.now();
   const shown = samples.filter(each => each.time <= until);
   const chart = (resource, format) => html`<${Chart} title=${t.usage[resource]} format=${format} until=${until} holds=${SAMPLE_HOLDS} limit=${limits[resource]}
