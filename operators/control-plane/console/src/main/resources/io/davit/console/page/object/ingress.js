@@ -3,10 +3,20 @@ import { html } from '../ui.js';
 import { Card, Facts, Reference, SimpleTable } from '../parts/basics.js';
 import { t } from '../texts.js';
 
+/**
+ * @typedef {{service?: {name: string, port: {name?: string, number?: number}}, resource?: {kind: string, name: string}}} Backend
+ * @typedef {{host?: string, http?: {paths: {path?: string, pathType: string, backend: Backend}[]}}} Rule
+ * @typedef {{ingressClassName?: string, rules?: Rule[], defaultBackend?: Backend, tls?: {hosts?: string[], secretName?: string}[]}} Spec
+ * @typedef {{loadBalancer?: {ingress?: {ip?: string, hostname?: string}[]}}} Status
+ */
+
+/** @param {{object: {metadata: {namespace: string, annotations?: Record<string, string>}, spec: Spec, status?: Status}}} props */
 export function Ingress({ object: { metadata: { namespace, annotations }, spec, status } }) {
+  /** @type {(kind: string, name: string) => unknown} */
   const reference = (kind, name) => html`<${Reference} to=${{ kind, name }} namespace=${namespace} />`;
+  /** @param {Backend} backend */
   const backend = ({ service, resource }) =>
-    (service ? [reference('Service', service.name), service.port.name ?? service.port.number] : [`${resource.kind} ${resource.name}`, '']);
+    (service ? [reference('Service', service.name), service.port.name ?? service.port.number] : [`${resource?.kind} ${resource?.name}`, '']);
   const rows = (spec.rules ?? []).flatMap(({ host = '*', http }) =>
     (http?.paths ?? []).map(each => [host, html`<code>${each.path ?? '/'}</code>`, each.pathType, ...backend(each.backend)]));
   if (spec.defaultBackend) rows.push(['*', t.ingress.defaultBackend, '', ...backend(spec.defaultBackend)]);
