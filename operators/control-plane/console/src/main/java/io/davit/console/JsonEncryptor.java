@@ -1,36 +1,47 @@
 package io.davit.console;
 
+import com.nimbusds.jose.EncryptionMethod;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWEAlgorithm;
+import com.nimbusds.jose.JWEHeader;
+import com.nimbusds.jose.JWEObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.DirectDecrypter;
+import com.nimbusds.jose.crypto.DirectEncrypter;
 import io.davit.model.json.Json;
-import java.util.Base64;
+import java.text.ParseException;
 import java.util.HexFormat;
 import java.util.Optional;
-import javax.crypto.spec.SecretKeySpec;
-import org.springframework.security.crypto.encrypt.AesGcmBytesEncryptor;
-import org.springframework.security.crypto.encrypt.BytesEncryptor;
 
-/** Encrypts and authenticates values as JSON, with AES-GCM. */
+/** Encrypts and authenticates values as JSON Web Encryption (RFC 7516) with AES-GCM. */
 final class JsonEncryptor {
 
-    private final BytesEncryptor encryptor;
+    private final byte[] key;
 
     /** @param secret random, so that a single hash suffices to derive the key */
     JsonEncryptor(String secret) {
-        byte[] key = HexFormat.of().parseHex(RandomSecrets.digest("encryption:" + secret));
-        this.encryptor = AesGcmBytesEncryptor.withSecretKey(new SecretKeySpec(key, "AES"))
-                .build();
+        this.key = HexFormat.of().parseHex(RandomSecrets.digest("encryption:" + secret));
     }
 
     String encrypt(Object value) {
-        return Base64.getUrlEncoder()
-                .encodeToString(encryptor.encrypt(Json.mapper().writeValueAsBytes(value)));
+        JWEObject jwe = new JWEObject(
+                new JWEHeader(JWEAlgorithm.DIR, EncryptionMethod.A256GCM),
+                new Payload(Json.mapper().writeValueAsBytes(value)));
+        try {
+            jwe.encrypt(new DirectEncrypter(key));
+        } catch (JOSEException e) {
+            throw new IllegalStateException("every JDK has AES-GCM", e);
+        }
+        return jwe.serialize();
     }
 
     /** Returns empty if the value is corrupt or was encrypted with another secret. */
     <T> Optional<T> decrypt(String encrypted, Class<T> type) {
         try {
-            return Optional.of(Json.mapper()
-                    .readValue(encryptor.decrypt(Base64.getUrlDecoder().decode(encrypted)), type));
-        } catch (RuntimeException e) {
+            JWEObject jwe = JWEObject.parse(encrypted);
+            jwe.decrypt(new DirectDecrypter(key));
+            return Optional.of(Json.mapper().readValue(jwe.getPayload().toBytes(), type));
+        } catch (ParseException | JOSEException | RuntimeException e) {
             return Optional.empty();
         }
     }
