@@ -26,6 +26,11 @@ public abstract class ForwardingStore implements Store {
     }
 
     @Override
+    public boolean isDisconnected() {
+        return store.isDisconnected();
+    }
+
+    @Override
     public void catchUp() {
         store.catchUp();
     }

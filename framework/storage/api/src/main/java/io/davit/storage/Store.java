@@ -47,6 +47,14 @@ public interface Store extends AutoCloseable {
     default void catchUp() {}
 
     /**
+     * Returns whether this process currently misses the writes of others, such as while etcd has no leader. Its watches
+     * stay open, and receive the missed changes when it reconnects. Does not block.
+     */
+    default boolean isDisconnected() {
+        return false;
+    }
+
+    /**
      * Returns the revision up to which history has been compacted, or 0 if there was no compaction. A list at this
      * revision is rejected, but a watch can start from it.
      */

@@ -70,7 +70,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         this.forwarding = new ExtensionEndpoint(extensions, extensionClient);
         SubresourceEndpoint subresources = new SubresourceEndpoint(registry, registry.tokenRequests(accounts), clock);
         this.reads = new ReadEndpoint(blocking, subresources, clock);
-        this.watches = new WatchEndpoint(clock);
+        this.watches = new WatchEndpoint(registry.store(), clock);
         Reviews reviews = new Reviews(tokens, registry.authorizer(), clock);
         this.writes = new WriteEndpoint(registry, blocking, subresources, reviews, clock);
         this.documents =

@@ -10,7 +10,10 @@ import io.davit.apiserver.watch.TransformingWatchEncoder;
 import io.davit.apiserver.watch.WatchEncoder;
 import io.davit.apiserver.watch.WatchStream;
 import io.davit.model.error.ApiException;
+import io.davit.model.error.Details;
+import io.davit.model.error.Reason;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.storage.Store;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,8 +40,25 @@ final class WatchEndpoint {
     /** Emits when all watches are to end. */
     private final Sinks.Empty<Void> ending = Sinks.empty();
 
-    WatchEndpoint(Clock clock) {
+    private final Store store;
+
+    /** Emits at shutdown, and when the store is disconnected: a silent watch would keep its client on stale state. */
+    private final Mono<Void> interruption;
+
+    WatchEndpoint(Store store, Clock clock) {
+        this.store = store;
+        this.interruption = store.isShared() ? ending.asMono().or(disconnection(store)) : ending.asMono();
         this.transforms = new ResponseTransforms(clock);
+    }
+
+    /** All open watches share one timer. */
+    private static Mono<Void> disconnection(Store store) {
+        return Flux.interval(Duration.ofSeconds(1))
+                .onBackpressureDrop()
+                .filter(tick -> store.isDisconnected())
+                .share()
+                .next()
+                .then();
     }
 
     /** Ends open watches as if they had timed out, so that clients see a complete body. New watches end immediately. */
@@ -49,6 +69,13 @@ final class WatchEndpoint {
     Mono<Void> watch(ApiRequest request, ServedVersion served) {
         if (!served.definition().allows("watch")) {
             throw ApiException.methodNotSupported(served.groupResource(), "watch");
+        }
+        if (store.isDisconnected()) {
+            Responses.goAway(request);
+            throw new ApiException(
+                    Reason.SERVICE_UNAVAILABLE,
+                    "this server cannot watch for changes: etcd is unreachable or has no leader",
+                    Details.NONE.withRetryAfter(1));
         }
         NegotiatedFormat form = request.negotiation().watch();
         ListOptions options = ListOptions.parse(request.query(), true);
@@ -85,7 +112,7 @@ final class WatchEndpoint {
         return Responses.stream(
                 request,
                 form.watchContentType(),
-                stream.batches(Responses.eventLoop(request)).takeUntilOther(ending.asMono()));
+                stream.batches(Responses.eventLoop(request)).takeUntilOther(interruption));
     }
 
     private WatchEncoder frames(ApiRequest request, ServedVersion served, NegotiatedFormat form) {
@@ -130,7 +157,7 @@ final class WatchEndpoint {
         AuditContext auditContext = request.trail().takeOver();
         WebSocketHandler handler = session -> {
             Flux<WebSocketMessage> sent = stream.frames()
-                    .takeUntilOther(ending.asMono())
+                    .takeUntilOther(interruption)
                     .map(bytes -> binary
                             ? session.binaryMessage(
                                     buffers -> buffers.wrap(Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length)))

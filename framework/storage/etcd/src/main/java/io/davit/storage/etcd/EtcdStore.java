@@ -190,6 +190,11 @@ public final class EtcdStore implements Store {
     }
 
     @Override
+    public boolean isDisconnected() {
+        return sharedWatch.isDisconnected();
+    }
+
+    @Override
     public void catchUp() {
         requireOpen();
         long revision = newest();

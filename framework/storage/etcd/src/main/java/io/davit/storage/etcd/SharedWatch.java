@@ -36,6 +36,9 @@ final class SharedWatch implements AutoCloseable {
     /** How long a member's watch may lag behind an observed revision. */
     private static final Duration MOST_LATE = Duration.ofSeconds(3);
 
+    /** How long the watch may take to resume on another member before it counts as disconnected. */
+    private static final Duration FAILOVER = Duration.ofSeconds(2);
+
     private final Members members;
     private final KeySpace.Range range;
     private final KvMapper kv;
@@ -56,6 +59,7 @@ final class SharedWatch implements AutoCloseable {
     private final Object telling = new Object();
 
     private volatile @Nullable Connection current;
+    private volatile long endedAt = System.nanoTime();
     private volatile boolean closed;
 
     /** Receives the changes. */
@@ -89,6 +93,10 @@ final class SharedWatch implements AutoCloseable {
      */
     void start() {
         connect(members.current());
+    }
+
+    boolean isDisconnected() {
+        return current == null && System.nanoTime() - endedAt > FAILOVER.toNanos();
     }
 
     /** Records an observed revision, which the watch must reach. */
@@ -228,6 +236,7 @@ final class SharedWatch implements AutoCloseable {
                 if (current != this || closed) {
                     return;
                 }
+                endedAt = System.nanoTime();
                 current = null;
             }
             stream().close();
