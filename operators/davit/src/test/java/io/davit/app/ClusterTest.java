@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.client.ClientConfig;
 import io.davit.app.client.RawApiClient;
+import io.davit.await.Await;
 import io.davit.model.json.Json;
 import io.davit.storage.etcd.NeedsEtcd;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,6 +42,20 @@ class ClusterTest {
     @AfterEach
     void stop() {
         running.values().forEach(UpProcess::kill);
+    }
+
+    @Test
+    void aRestartNeitherPrintsNorReplacesTheJoinCredential() throws Exception {
+        up("a", "--cluster");
+        assertThat(server("a").invitation()).contains("--token");
+        ObjectNode before = joinSecret();
+        server("a").stop();
+
+        up("a", "--cluster");
+
+        Await.atMost(Duration.ofMinutes(1)).until(() -> server("a").output().contains("To join another"));
+        assertThat(server("a").output()).contains("./davit member add").doesNotContain("--token", "KEY=");
+        assertThat(joinSecret()).isEqualTo(before);
     }
 
     @Test
@@ -97,6 +113,14 @@ class ClusterTest {
         up("a");
         assertThat(has("a", "before")).isTrue();
         assertThat(members("a")).hasSize(2);
+    }
+
+    private ObjectNode joinSecret() {
+        try (RawApiClient api = api("a")) {
+            RawApiClient.Answer answer = api.get("/api/v1/namespaces/kube-system/secrets/bootstrap-token-davit0");
+            assertThat(answer.ok()).isTrue();
+            return answer.body();
+        }
     }
 
     private void up(String name, String... more) throws IOException {

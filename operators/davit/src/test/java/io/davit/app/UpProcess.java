@@ -85,6 +85,12 @@ final class UpProcess {
         }
     }
 
+    String output() {
+        synchronized (said) {
+            return said.toString();
+        }
+    }
+
     void awaitReady() {
         ready.orTimeout(2, TimeUnit.MINUTES).join();
     }

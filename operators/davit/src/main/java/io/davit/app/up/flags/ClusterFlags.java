@@ -9,8 +9,10 @@ import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
 import io.davit.app.server.RunningServer;
 import io.davit.app.server.ServerAddresses;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,8 @@ public final class ClusterFlags {
             description = "The etcd executable for a cluster member (default: etcd on the PATH).")
     private @Nullable Path program;
 
+    private boolean restarted;
+
     boolean isAsked() {
         return begin || alone || join != null;
     }
@@ -78,6 +82,7 @@ public final class ClusterFlags {
     @Nullable
     MemberSettings read(Path data, ServerAddresses serverAddresses) {
         boolean known = MemberDirectory.isOne(data);
+        restarted = known;
         if (join == null && Stream.of(token, authority, key, replaced).anyMatch(each -> !each.isEmpty())) {
             throw new CommandException("--token, --certificate-key and --replace require --join");
         }
@@ -121,8 +126,12 @@ public final class ClusterFlags {
         }
     }
 
+    /** The join command grants full access, so it is created only at the first start, and never for the journal. */
     void tellHowToJoin(PrintWriter out, Path data, Path kubeconfig) {
-        if (begin) {
+        if (begin && (restarted || isJournal(Path.of("/proc/self/fd/1"), System.getenv("JOURNAL_STREAM")))) {
+            out.println("To join another server, run: ./davit member add --data " + data);
+            out.flush();
+        } else if (begin) {
             out.println();
             try {
                 out.println(lines(new MemberDirectory(data).invite(kubeconfig)));
@@ -131,6 +140,17 @@ public final class ClusterFlags {
                         + "): ./davit member add tries again");
             }
             out.flush();
+        }
+    }
+
+    /** @param stream the device and inode of the journal's stream, as described in systemd.exec(5) */
+    static boolean isJournal(Path output, @Nullable String stream) {
+        try {
+            return stream != null
+                    && stream.equals(
+                            Files.getAttribute(output, "unix:dev") + ":" + Files.getAttribute(output, "unix:ino"));
+        } catch (IOException e) {
+            return true;
         }
     }
 

@@ -17,6 +17,16 @@ class ClusterFlagsTest {
     Path data;
 
     @Test
+    void recognizesTheJournalByItsDeviceAndInode() throws Exception {
+        Path journal = Files.createFile(data.resolve("journal"));
+        String stream = Files.getAttribute(journal, "unix:dev") + ":" + Files.getAttribute(journal, "unix:ino");
+
+        assertThat(ClusterFlags.isJournal(journal, stream)).isTrue();
+        assertThat(ClusterFlags.isJournal(data, stream)).isFalse();
+        assertThat(ClusterFlags.isJournal(journal, null)).isFalse();
+    }
+
+    @Test
     void startsAMemberOnlyWhereTheOthersReachIt() throws Exception {
         Files.writeString(Files.createDirectory(data.resolve("etcd")).resolve("member.json"), """
                 {"name": "a", "peer": "https://10.0.0.1:2380", "client": "https://10.0.0.1:2379", "others": []}
