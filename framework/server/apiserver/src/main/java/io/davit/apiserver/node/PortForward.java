@@ -100,6 +100,9 @@ final class PortForward extends ChannelDuplexHandler {
                     begin(node, answer);
                 } else if (next instanceof WebSocketFrame frame) {
                     take(node, frame);
+                } else if (open && next instanceof ByteBuf early) {
+                    // These frames arrived together with the handshake's response, before there was a decoder for them.
+                    socket.writeInbound(early.retain());
                 }
             } finally {
                 ReferenceCountUtil.release(next);
