@@ -31,6 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** A registry in memory at a fixed time, with verbs that take and answer JSON with single quotes. */
 public final class LocalRegistry implements AutoCloseable {
 
+    public static final Caller ADMIN = Caller.of("admin", "system:masters", "system:authenticated");
     public static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
     private final RacingStore store = new RacingStore();
@@ -60,7 +61,7 @@ public final class LocalRegistry implements AutoCloseable {
 
     /** Who writes, and how. */
     public WriteOptions options(String manager) {
-        return new WriteOptions(false, FieldValidation.WARN, manager, Caller.SYSTEM, warnings::add);
+        return new WriteOptions(false, FieldValidation.WARN, manager, ADMIN, warnings::add);
     }
 
     /** @param resource such as {@code apps/v1/deployments}, or {@code v1/pods} */

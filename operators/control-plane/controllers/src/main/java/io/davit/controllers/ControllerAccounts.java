@@ -1,5 +1,6 @@
 package io.davit.controllers;
 
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -7,9 +8,11 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
 
 /**
  * The service accounts in {@code kube-system} that controllers run as. Kubernetes' default {@code system:controller:…}
@@ -21,6 +24,7 @@ public final class ControllerAccounts {
 
     /** The accounts whose names differ from their controllers'. */
     private static final Map<String, String> NAMES = Map.ofEntries(
+            Map.entry("addon-controller", ""),
             Map.entry("bootstrap-signer-controller", "bootstrap-signer"),
             Map.entry("certificatesigningrequest-approving-controller", "certificate-controller"),
             Map.entry("certificatesigningrequest-cleaner-controller", "certificate-controller"),
@@ -90,25 +94,41 @@ public final class ControllerAccounts {
         return accounts.values();
     }
 
-    /** Creates the service accounts that do not exist yet. */
+    /** Creates the missing service accounts. The tokens work without them, so a rejection does not stop the controllers. */
     void createIn(KubernetesClient client) {
-        accounts.values().stream()
+        List<String> names = accounts.values().stream()
                 .filter(Account::isServiceAccount)
-                .map(account -> new ServiceAccountBuilder()
-                        .withNewMetadata()
-                        .withNamespace(NAMESPACE)
-                        .withName(account.name())
-                        .endMetadata()
-                        .build())
-                .forEach(account -> {
-                    try {
-                        client.resource(account).create();
-                    } catch (KubernetesClientException e) {
-                        if (e.getCode() != 409) {
-                            throw e;
-                        }
-                    }
-                });
+                .map(Account::name)
+                .distinct()
+                .toList();
+        if (names.isEmpty()) {
+            return;
+        }
+        try {
+            Set<String> present = client.serviceAccounts().inNamespace(NAMESPACE).list().getItems().stream()
+                    .map(account -> account.getMetadata().getName())
+                    .collect(Collectors.toSet());
+            names.stream().filter(name -> !present.contains(name)).forEach(name -> create(client, name));
+        } catch (KubernetesClientException e) {
+            LoggerFactory.getLogger(ControllerAccounts.class)
+                    .warn("Cannot create the controllers' ServiceAccounts: {}", e.getMessage());
+        }
+    }
+
+    private static void create(KubernetesClient client, String name) {
+        try {
+            ClusterClient.of(client)
+                    .create(new ServiceAccountBuilder()
+                            .withNewMetadata()
+                            .withNamespace(NAMESPACE)
+                            .withName(name)
+                            .endMetadata()
+                            .build());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != 409) {
+                throw e;
+            }
+        }
     }
 
     Map<String, String> tokens() {

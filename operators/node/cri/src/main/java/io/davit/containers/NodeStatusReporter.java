@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.api.model.NodeStatusBuilder;
 import io.fabric8.kubernetes.api.model.NodeSystemInfo;
 import io.fabric8.kubernetes.api.model.NodeSystemInfoBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Registers the Node, and keeps its status and its Lease up to date. */
 final class NodeStatusReporter {
@@ -109,7 +111,13 @@ final class NodeStatusReporter {
         }
         registered = true;
         if (!now.isBefore(renewed.plus(INTERVAL.dividedBy(2)))) {
-            NodeLease.renew(api, settings.name(), INTERVAL, now);
+            try {
+                NodeLease.renew(api, settings.name(), INTERVAL, now);
+            } catch (KubernetesClientException e) {
+                // The webhook that rejects it may be waiting to run on this node.
+                LoggerFactory.getLogger(NodeStatusReporter.class)
+                        .warn("Cannot renew the node's Lease: {}", e.getMessage());
+            }
             renewed = now;
         }
         return problem;

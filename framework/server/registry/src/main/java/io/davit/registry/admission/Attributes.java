@@ -49,6 +49,14 @@ public record Attributes(
                 && target.groupResource().group().equals(group);
     }
 
+    /**
+     * Returns whether the server itself is writing. Webhooks, policies and quotas do not apply to such writes, because
+     * they could prevent the server from starting, and so from serving the request that removes them.
+     */
+    public boolean isInternal() {
+        return caller.equals(Caller.SYSTEM);
+    }
+
     /** The kind of the object, as the request sent it. */
     public GroupVersionKind kind() {
         Subresource subresource = target.served().definition().subresource(target.subresource());

@@ -4,7 +4,6 @@ import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.AdmissionPlugin;
 import io.davit.registry.admission.Attributes;
 import io.davit.registry.policy.AdmittedRequest;
-import io.davit.registry.request.Caller;
 import io.davit.registry.resource.Catalog;
 import java.util.List;
 
@@ -60,6 +59,6 @@ public final class AddedStep implements AdmissionPlugin {
 
     /** The server's own writes are exempt, because rejecting them would prevent startup. */
     private boolean isAsked(Attributes attributes, AdmissionRequest request) {
-        return !attributes.caller().equals(Caller.SYSTEM) && step.concerns(request);
+        return !attributes.isInternal() && step.concerns(request);
     }
 }

@@ -50,7 +50,7 @@ public final class MutatingPolicies implements AdmissionPlugin {
 
     @Override
     public void admit(Attributes attributes) {
-        if (attributes.operation() == Operation.DELETE) {
+        if (attributes.operation() == Operation.DELETE || attributes.isInternal()) {
             return;
         }
         List<BoundPolicy<MutatingPolicy>> bound =

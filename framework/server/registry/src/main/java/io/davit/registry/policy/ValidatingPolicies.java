@@ -39,6 +39,9 @@ public final class ValidatingPolicies implements AdmissionPlugin {
 
     @Override
     public void validate(Attributes attributes) {
+        if (attributes.isInternal()) {
+            return;
+        }
         List<BoundPolicy<ValidatingPolicy>> bound =
                 policies.bound(attributes.target().groupResource());
         if (bound.isEmpty()) {

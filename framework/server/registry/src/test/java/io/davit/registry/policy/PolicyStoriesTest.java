@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.registry.LocalRegistry;
-import io.davit.registry.request.Caller;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.write.FieldValidation;
@@ -211,7 +210,7 @@ class PolicyStoriesTest {
                 local.target("apps/v1/deployments", "default", "a").served(), "default", "a", "scale");
         ObjectNode wanted = LocalRegistry.parsed(
                 "{'apiVersion':'autoscaling/v1','kind':'Scale','metadata':{'name':'a','namespace':'default'},'spec':{'replicas':3}}");
-        assertThatThrownBy(() -> local.registry().scales().replace(scale, Body.of(wanted), WriteOptions.system()))
+        assertThatThrownBy(() -> local.registry().scales().replace(scale, Body.of(wanted), local.options("")))
                 .hasMessageEndingWith("no corresponding type for autoscaling/v1, Kind=Scale");
     }
 
@@ -418,7 +417,13 @@ class PolicyStoriesTest {
 
     private ObjectNode create(String resource, String namespace, String yaml) {
         WriteOptions options = new WriteOptions(
-                false, FieldValidation.STRICT, "", Caller.SYSTEM, Json.object(), local.warnings()::add, audited::put);
+                false,
+                FieldValidation.STRICT,
+                "",
+                LocalRegistry.ADMIN,
+                Json.object(),
+                local.warnings()::add,
+                audited::put);
         Body body = new Body(yaml.getBytes(StandardCharsets.UTF_8), Body.Format.YAML);
         return LocalRegistry.parsed(local.registry()
                 .writer()

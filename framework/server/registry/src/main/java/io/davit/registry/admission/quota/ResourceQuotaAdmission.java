@@ -56,7 +56,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     public void validate(Attributes attributes) {
         ObjectNode object = attributes.object();
         String namespace = attributes.target().namespace();
-        if (object == null || namespace.isEmpty()) {
+        if (object == null || namespace.isEmpty() || attributes.isInternal()) {
             return;
         }
         if (!UsageChanges.includes(attributes)) {

@@ -7,7 +7,6 @@ import io.davit.policy.MatchedVersion;
 import io.davit.registry.admission.Attributes;
 import io.davit.registry.metrics.Metrics;
 import io.davit.registry.policy.AdmittedRequest;
-import io.davit.registry.request.Caller;
 import io.davit.registry.webhook.WebhookCallException;
 import io.davit.registry.webhook.WebhookClient;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion as, int index) {
 
-    /** The server's own writes are exempt, because an unavailable webhook would otherwise prevent startup. */
     static boolean isPossible(Attributes attributes) {
-        return !attributes.caller().equals(Caller.SYSTEM)
+        return !attributes.isInternal()
                 && !WebhookConfigurationCache.isExempt(attributes.target().groupResource());
     }
 
