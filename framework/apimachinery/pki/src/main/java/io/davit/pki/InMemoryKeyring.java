@@ -7,19 +7,18 @@ import org.jspecify.annotations.Nullable;
 /** Creates the certificates of a keyring that is not stored on disk. */
 final class InMemoryKeyring {
 
-    private final HostNames hosts;
     private final Clock clock;
     private final KeyPair servingKeys = CertificateAuthority.newKeyPair();
     private CertificateAuthority authority;
     private @Nullable KeyPair administratorKeys;
 
-    InMemoryKeyring(HostNames hosts, Clock clock) {
-        this.hosts = hosts;
+    InMemoryKeyring(Clock clock) {
+
         this.clock = clock;
         this.authority = CertificateAuthority.create(KeyringFiles.AUTHORITY_NAME, clock.instant());
     }
 
-    Keyring.Held issue() {
+    Keyring.Held issue(HostNames hosts) {
         if (Validity.ofAuthority(authority.credential().certificate(), clock).isDue()) {
             authority = authority.renewed(clock.instant());
         }

@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +29,11 @@ public final class Keyring {
     private final Clock clock;
     private final AccountKeys accountKeys;
     private final FrontProxy frontProxy;
-    private final Supplier<Held> again;
+    private final Function<HostNames, Held> again;
     private final BooleanSupplier changed;
     private final List<Runnable> told = new CopyOnWriteArrayList<>();
     private volatile Held held;
+    private HostNames addedHosts = HostNames.of(List.of());
 
     /**
      * Creates a keyring from externally issued certificates. Without the CA key, they are never renewed and no others
@@ -46,7 +48,7 @@ public final class Keyring {
     }
 
     private Keyring(Clock clock, Held given) {
-        this(clock, AccountKeys.inMemory(), frontProxyInMemory(clock), given, () -> given, () -> false);
+        this(clock, AccountKeys.inMemory(), frontProxyInMemory(clock), given, added -> given, () -> false);
     }
 
     private Keyring(
@@ -54,7 +56,7 @@ public final class Keyring {
             AccountKeys accountKeys,
             FrontProxy frontProxy,
             Held held,
-            Supplier<Held> again,
+            Function<HostNames, Held> again,
             BooleanSupplier changed) {
         this.clock = clock;
         this.accountKeys = accountKeys;
@@ -90,15 +92,20 @@ public final class Keyring {
                 AccountKeys.in(directory),
                 new FrontProxy(files::frontProxy, clock),
                 files.open(hosts),
-                () -> files.open(hosts),
+                added -> files.open(hosts.and(added)),
                 files::changed);
     }
 
     /** Creates a keyring that is not persisted. */
     public static Keyring inMemory(HostNames hosts, Clock clock) {
-        InMemoryKeyring kept = new InMemoryKeyring(hosts, clock);
+        InMemoryKeyring kept = new InMemoryKeyring(clock);
         return new Keyring(
-                clock, AccountKeys.inMemory(), frontProxyInMemory(clock), kept.issue(), kept::issue, () -> false);
+                clock,
+                AccountKeys.inMemory(),
+                frontProxyInMemory(clock),
+                kept.issue(hosts),
+                added -> kept.issue(hosts.and(added)),
+                () -> false);
     }
 
     private static FrontProxy frontProxyInMemory(Clock clock) {
@@ -162,9 +169,22 @@ public final class Keyring {
         if (!held.isDue(clock) && !changed.getAsBoolean()) {
             return false;
         }
-        held = again.get();
-        told.forEach(Runnable::run);
+        reissue();
         return true;
+    }
+
+    /** Adds hosts to the serving certificate, which is reissued if it lacks one. An externally issued certificate stays as it is. */
+    public synchronized void addHosts(HostNames hosts) {
+        addedHosts = addedHosts.and(hosts);
+        if (!HostNames.of(serving().certificate()).covers(hosts)) {
+            administrator(); // another thread may still be writing its files
+            reissue();
+        }
+    }
+
+    private void reissue() {
+        held = again.apply(addedHosts);
+        told.forEach(Runnable::run);
     }
 
     /** Registers a listener that is called after each renewal. */

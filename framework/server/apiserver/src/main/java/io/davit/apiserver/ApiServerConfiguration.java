@@ -38,10 +38,13 @@ import io.davit.apiserver.server.ServerTls;
 import io.davit.apiserver.tracing.Tracing;
 import io.davit.apiserver.tracing.TracingSettings;
 import io.davit.apiserver.webhook.HttpWebhooks;
+import io.davit.model.GroupVersionResource;
 import io.davit.pki.FrontProxy;
+import io.davit.pki.HostNames;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.Registry;
 import io.davit.registry.events.EventExpiry;
+import io.davit.registry.watchcache.CachedObject;
 import io.davit.storage.Store;
 import io.davit.storage.encryption.Encryption;
 import io.netty.channel.ChannelOption;
@@ -99,7 +102,8 @@ public class ApiServerConfiguration {
     Registry registry(DavitServerOptions options, HttpWebhooks webhooks, ObjectProvider<Encryption> encryption) {
         Encryption given = encryption.getIfAvailable();
         Store store = given == null ? options.store() : given.over(options.store());
-        Registry registry = Registry.open(store, webhooks, options.extensions(), options.clock());
+        Registry registry =
+                Registry.open(store, webhooks, options.extensions(), options.serviceClusterIpRange(), options.clock());
         try {
             setUp(registry, options);
         } catch (RuntimeException e) {
@@ -112,6 +116,13 @@ public class ApiServerConfiguration {
     private static void setUp(Registry registry, DavitServerOptions options) {
         if (options.store().isShared()) {
             SharedKeysCheck.require(registry, options.keyring(), options.clock().instant());
+        }
+        CachedObject service =
+                registry.catalog().get(new GroupVersionResource("", "v1", "services"), "default", "kubernetes");
+        if (service != null) {
+            options.keyring()
+                    .addHosts(HostNames.of(
+                            List.of(service.tree().at("/spec/clusterIP").asString(""))));
         }
         if (options.asOnEtcd()) {
             registry.writer().enforceEtcdSizeLimit();

@@ -10,10 +10,12 @@ import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.Frontend;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.apiserver.tracing.TracingSettings;
+import io.davit.model.name.Cidr;
 import io.davit.pki.Credential;
 import io.davit.pki.Keyring;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.image.ImagePolicy;
+import io.davit.registry.bootstrap.Bootstrap;
 import io.davit.registry.events.EventExpiry;
 import io.davit.registry.extension.AdmissionStep;
 import io.davit.registry.extension.Extensions;
@@ -43,6 +45,7 @@ public final class DavitServerOptions implements Cloneable {
     private Predicate<String> anonymousPaths = path -> true;
     private @Nullable Frontend frontend;
     private boolean bootstrapTokens;
+    private Cidr serviceClusterIpRange = Bootstrap.DEFAULT_SERVICE_RANGE;
     private @Nullable Credential serving;
     private List<X509Certificate> clientAuthorities = List.of();
     private @Nullable TrustedProxies proxies;
@@ -189,6 +192,18 @@ public final class DavitServerOptions implements Cloneable {
 
     public DavitServerOptions withBootstrapTokens() {
         return with(copy -> copy.bootstrapTokens = true);
+    }
+
+    Cidr serviceClusterIpRange() {
+        return serviceClusterIpRange;
+    }
+
+    /** Sets the IPv4 range of cluster IPs for a new store; by default {@code 10.0.0.0/16}. An existing store keeps its range. */
+    public DavitServerOptions withServiceClusterIpRange(Cidr other) {
+        if (!other.isV4()) {
+            throw new IllegalArgumentException("the range of cluster IPs must be IPv4, but is " + other);
+        }
+        return with(copy -> copy.serviceClusterIpRange = other);
     }
 
     /** Returns the trusted authenticating proxies, or null. */

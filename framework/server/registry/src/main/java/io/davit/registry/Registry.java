@@ -2,6 +2,7 @@ package io.davit.registry;
 
 import io.davit.builtin.BuiltInKinds;
 import io.davit.model.GroupResource;
+import io.davit.model.name.Cidr;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.AdmissionChain;
 import io.davit.registry.admission.quota.StoredQuotaStatusWriter;
@@ -101,10 +102,16 @@ public final class Registry implements AutoCloseable {
         return open(store, webhooks, Extensions.NONE, clock);
     }
 
-    /** Opens the registry and creates the bootstrap objects. The caller must close the store. */
+    /** Opens a registry with the default Service CIDR. */
     public static Registry open(Store store, WebhookClientFactory webhooks, Extensions extensions, Clock clock) {
+        return open(store, webhooks, extensions, Bootstrap.DEFAULT_SERVICE_RANGE, clock);
+    }
+
+    /** Opens the registry and creates the bootstrap objects. The caller must close the store. */
+    public static Registry open(
+            Store store, WebhookClientFactory webhooks, Extensions extensions, Cidr serviceRange, Clock clock) {
         Registry registry = new Registry(store, webhooks, extensions, clock);
-        new Bootstrap(registry.catalog, registry.writer, clock).run();
+        new Bootstrap(registry.catalog, registry.writer, clock).run(serviceRange);
         registry.roles.bound();
         registry.definitionLife.start();
         registry.typeChecks.start();

@@ -1,5 +1,6 @@
 package io.davit.model.name;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,19 @@ public record Cidr(Ip address, int length) {
     /** Parses a CIDR strictly, without leading zeros or IPv4-mapped addresses. Returns null if it is invalid. */
     public static @Nullable Cidr strict(String text) {
         return read(text, false);
+    }
+
+    /**
+     * Parses a CIDR strictly.
+     *
+     * @throws IllegalArgumentException if it is invalid
+     */
+    public static Cidr of(String text) {
+        Cidr cidr = strict(text);
+        if (cidr == null) {
+            throw new IllegalArgumentException(text + " " + INVALID);
+        }
+        return cidr;
     }
 
     /** Returns the errors of a lenient parse. */
@@ -69,6 +83,18 @@ public record Cidr(Ip address, int length) {
 
     public boolean contains(Ip ip) {
         return ip.isV4() == address.isV4() && new Cidr(ip, length).network().equals(network());
+    }
+
+    /** Returns whether the ranges have an address in common. */
+    public boolean overlaps(Cidr other) {
+        return contains(other.network()) || other.contains(network());
+    }
+
+    /** Returns the address at an offset from the network address. The offset must be within the range. */
+    public Ip addressAt(int offset) {
+        ByteBuffer bytes = ByteBuffer.wrap(network().bytes());
+        int last = bytes.capacity() - Integer.BYTES;
+        return new Ip(bytes.putInt(last, bytes.getInt(last) + offset).array());
     }
 
     public boolean isV4() {

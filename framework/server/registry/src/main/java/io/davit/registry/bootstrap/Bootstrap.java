@@ -6,6 +6,7 @@ import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
+import io.davit.model.name.Cidr;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.Catalog;
@@ -18,11 +19,14 @@ import io.davit.registry.write.Precondition;
 import io.davit.registry.write.WriteOptions;
 import io.davit.registry.write.Writer;
 import io.davit.storage.UnavailableException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -49,10 +53,12 @@ public final class Bootstrap {
                     2_000_001_000,
                     "Used for system critical pods that must not be moved from their current node."));
 
-    /** The Service CIDR and its first address. */
-    private static final String SERVICE_RANGE = "10.0.0.0/16";
+    /** The Service CIDR of a new cluster, unless another one is configured. */
+    public static final Cidr DEFAULT_SERVICE_RANGE = Cidr.of("10.0.0.0/16");
 
-    private static final String SERVICE_ADDRESS = "10.0.0.1";
+    private static final Logger LOG = System.getLogger(Bootstrap.class.getName());
+    private static final GroupVersionResource RANGES =
+            new GroupVersionResource("networking.k8s.io", "v1", "servicecidrs");
 
     private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
     private static final GroupVersionResource ADDRESSES =
@@ -73,21 +79,40 @@ public final class Bootstrap {
         this.clock = clock;
     }
 
-    public void run() {
+    /** @param serviceRange the range of the default ServiceCIDR, unless that exists */
+    public void run(Cidr serviceRange) {
         NAMESPACES.forEach(this::namespace);
         PRIORITY_CLASSES.forEach(this::priorityClass);
-        serviceRange();
-        kubernetesService();
+        serviceRange(serviceRange);
+        warnIfRejected(() -> kubernetesService(
+                storedRange().orElse(serviceRange).addressAt(1).toString()));
         startObjects();
+    }
+
+    /** A user's object may be in the way, and only a running server lets them remove it. */
+    private static void warnIfRejected(Runnable write) {
+        try {
+            write.run();
+        } catch (ApiException e) {
+            if (e.code() >= 500) {
+                throw e;
+            }
+            LOG.log(Level.WARNING, "skipped a bootstrap object until the next start reason={0}", e.message());
+        }
+    }
+
+    private Optional<Cidr> storedRange() {
+        return Optional.ofNullable(catalog.get(RANGES, "", "kubernetes"))
+                .map(range -> Cidr.lenient(range.tree().at("/spec/cidrs/0").asString("")));
     }
 
     /** Creates the objects concurrently, because a durable store commits concurrent writes together. */
     private void startObjects() {
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Boolean>> made = BootstrapObjects.all().stream()
-                    .map(each -> writers.submit(() -> startObject(each)))
+            List<? extends Future<?>> made = BootstrapObjects.all().stream()
+                    .map(each -> writers.submit(() -> warnIfRejected(() -> startObject(each))))
                     .toList();
-            for (Future<Boolean> each : made) {
+            for (Future<?> each : made) {
                 each.get();
             }
         } catch (InterruptedException e) {
@@ -98,7 +123,7 @@ public final class Bootstrap {
         }
     }
 
-    private boolean startObject(ObjectNode object) {
+    private void startObject(ObjectNode object) {
         GroupVersion groupVersion = GroupVersion.parse(object.path("apiVersion").asString());
         String plural = object.path("kind").asString().toLowerCase(Locale.ROOT) + "s";
         Meta meta = Meta.of(object);
@@ -110,7 +135,6 @@ public final class Bootstrap {
         if (!made && RbacReconciliation.include(object)) {
             complete(ResourceTarget.of(catalog.require(resource), meta.namespace(), meta.name()), object);
         }
-        return made;
     }
 
     private void complete(ResourceTarget target, ObjectNode expected) {
@@ -168,12 +192,11 @@ public final class Bootstrap {
     }
 
     /** Creates the default ServiceCIDR and marks it ready, which no controller does. */
-    private void serviceRange() {
+    private void serviceRange(Cidr cidr) {
         ObjectNode range = object("networking.k8s.io/v1", "ServiceCIDR", "kubernetes");
-        range.putObject("spec").putArray("cidrs").add(SERVICE_RANGE);
-        GroupVersionResource resource = new GroupVersionResource("networking.k8s.io", "v1", "servicecidrs");
-        if (ensure(resource, "", "kubernetes", range) || lacksStatus(resource, "kubernetes")) {
-            ServedVersion served = catalog.require(resource);
+        range.putObject("spec").putArray("cidrs").add(cidr.toString());
+        if (ensure(RANGES, "", "kubernetes", range) || lacksStatus(RANGES, "kubernetes")) {
+            ServedVersion served = catalog.require(RANGES);
             ResourceTarget status = new ResourceTarget(served, "", "kubernetes", "status");
             writer.update(status, this::ready, Precondition.NONE, false, WriteOptions.system());
         }
@@ -194,12 +217,11 @@ public final class Bootstrap {
         return Decoded.clean(range);
     }
 
-    private void kubernetesService() {
+    private void kubernetesService(String address) {
         ObjectNode service = object("v1", "Service", "kubernetes");
         Meta.of(service).label("component", "apiserver");
         Meta.of(service).label("provider", "kubernetes");
-        ObjectNode spec =
-                service.putObject("spec").put("clusterIP", SERVICE_ADDRESS).put("sessionAffinity", "None");
+        ObjectNode spec = service.putObject("spec").put("clusterIP", address).put("sessionAffinity", "None");
         spec.putArray("ports")
                 .addObject()
                 .put("name", "https")
@@ -219,7 +241,7 @@ public final class Bootstrap {
             if (left > 0) {
                 awaitOtherServer();
             } else {
-                freeAddress();
+                freeAddress(address);
             }
         }
     }
@@ -239,9 +261,9 @@ public final class Bootstrap {
      * Releases the address if the server that allocated it stopped before creating the Service. An address of another
      * Service is kept.
      */
-    private void freeAddress() {
+    private void freeAddress(String address) {
         StoredResource addresses = catalog.require(ADDRESSES).stored();
-        CachedObject taken = addresses.cache().get(addresses.key("", SERVICE_ADDRESS));
+        CachedObject taken = addresses.cache().get(addresses.key("", address));
         if (taken != null && isOfKubernetesService(taken.tree().path("spec").path("parentRef"))) {
             addresses.store().compareAndSet(taken.key(), taken.revision(), null);
         }

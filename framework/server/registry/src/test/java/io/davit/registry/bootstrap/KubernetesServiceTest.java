@@ -1,9 +1,7 @@
 package io.davit.registry.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.model.error.ApiException;
 import io.davit.registry.LocalRegistry;
 import io.davit.registry.Registry;
 import io.davit.registry.request.ResourceTarget;
@@ -42,11 +40,23 @@ class KubernetesServiceTest {
                 service.named("other"),
                 "{'metadata':{'name':'other'},'spec':{'clusterIP':'10.0.0.1','ports':[{'port':80}]}}");
 
-        assertThatThrownBy(this::startAgain)
-                .isInstanceOf(ApiException.class)
-                .hasMessageContaining("provided IP is already allocated");
+        startAgain();
+
+        assertThat(registry.get(service)).isNull();
 
         assertThat(registry.get(address)).isNotNull();
+    }
+
+    @Test
+    void aTerminatingServiceCidrDoesNotPreventStartup() {
+        ResourceTarget range = registry.target("networking.k8s.io/v1/servicecidrs", "", "kubernetes");
+        registry.patch(range, "{'metadata':{'finalizers':['example.com/keep']}}");
+        registry.delete(range);
+        registry.delete(service);
+
+        startAgain();
+
+        assertThat(registry.get(service)).isNull();
     }
 
     private void startAgain() {
