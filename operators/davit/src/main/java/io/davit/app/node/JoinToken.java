@@ -48,6 +48,14 @@ public record JoinToken(String bearer, String authorityHash) {
 
     /** Creates a token in the cluster, along with the RBAC rules that it and its nodes need. */
     public static JoinToken create(ClientConfig administrator, Instant expiry) {
+        try (RawApiClient api = new RawApiClient(administrator)) {
+            NodeRbac.grantToAgents(api);
+        }
+        return createForKubelets(administrator, expiry);
+    }
+
+    /** Creates only the token. Unlike Davit's agent, a kubelet need not read the pods of other nodes. */
+    static JoinToken createForKubelets(ClientConfig administrator, Instant expiry) {
         String id = random(6);
         String secret = random(16);
         ObjectNode object =
@@ -67,11 +75,10 @@ public record JoinToken(String bearer, String authorityHash) {
                         "auth-extra-groups",
                         NodeRbac.JOINING,
                         "description",
-                        "bootstrap token for nodes: davit node join")
+                        "bootstrap token for nodes: davit node token")
                 .forEach((key, value) -> data.put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
         try (RawApiClient api = new RawApiClient(administrator)) {
-            NodeRbac.grantToNodes(api);
-            NodeRbac.grantToTokens(api);
+
             NodeRbac.require(api.create("/api/v1/namespaces/kube-system/secrets", object));
         }
         return new JoinToken(

@@ -5,8 +5,15 @@ import io.davit.app.cli.DurationFlag;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
+import io.davit.app.kubeadm.KubeadmManifests;
+import io.davit.app.network.ClusterRanges;
+import io.davit.app.network.HostNetwork;
+import io.davit.app.network.StoredRanges;
+import io.davit.app.server.ClusterInfo;
 import io.davit.containers.NodeSetup;
 import io.davit.containers.settings.NodeSettings;
+import io.davit.model.name.Ip;
 import io.davit.pki.Kubeconfig;
 import java.io.Closeable;
 import java.io.IOException;
@@ -20,6 +27,7 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -56,12 +64,26 @@ public final class NodeCommand implements Runnable {
                             paramLabel = "TIME",
                             description = "How long the token is valid (default: 2h).",
                             defaultValue = "2h")
-                    String ttl) {
+                    String ttl,
+            @Option(
+                            names = "--kubeadm",
+                            description = "Prints a kubeadm join command, for a machine with the Kubernetes kubelet.")
+                    boolean kubeadm) {
         Logging.verbosity(0);
         Duration valid = DurationFlag.withDays(spec, "--ttl", ttl, Duration.ofSeconds(1));
         ClientConfig clientConfig = kubeconfig.accessToWrite(spec.commandLine().getErr());
         if (clientConfig.authorities().isEmpty()) {
             throw new CommandException("the kubeconfig has no CA certificate, which nodes need to verify the server");
+        }
+        if (kubeadm) {
+            String endpoint = kubeadmEndpoint(clientConfig);
+            JoinToken token =
+                    JoinToken.createForKubelets(clientConfig, Instant.now().plus(valid));
+            say(
+                    spec.commandLine().getOut(),
+                    "sudo kubeadm join %s --token %s --discovery-token-ca-cert-hash %s"
+                            .formatted(endpoint, token.bearer(), token.authorityHash()));
+            return;
         }
         say(
                 spec.commandLine().getOut(),
@@ -105,7 +127,7 @@ public final class NodeCommand implements Runnable {
         try (Closeable _ = NodeSetup.lock(settings.directory())) {
             NodeIdentity identity = new NodeIdentity(settings.directory(), settings.name());
             Kubeconfig own = url != null && parsed != null
-                    ? identity.join(parsed.access(url), Instant.now())
+                    ? joinCluster(identity, parsed.access(url))
                     : identity.saved(Instant.now())
                             .orElseThrow(() -> new CommandException(
                                     "node " + settings.name() + " has no valid certificate in " + settings.directory()
@@ -164,6 +186,37 @@ public final class NodeCommand implements Runnable {
 
     public static void sayReady(PrintWriter out, NodeSettings settings) {
         say(out, "Node " + settings.name() + " is ready at " + settings.address());
+    }
+
+    private static String kubeadmEndpoint(ClientConfig administrator) {
+        try (RawApiClient api = new RawApiClient(administrator)) {
+            if (api.get(KubeadmManifests.CONFIG_PATH).code() == 404) {
+                throw new CommandException(
+                        "kubeadm cannot join this server: start it with --runtime none or containerd");
+            }
+            URI server = ClusterInfo.server(NodeRbac.require(api.get(ClusterInfo.PATH))
+                    .at("/data/kubeconfig")
+                    .asString(""));
+            Ip address = Ip.lenient(server.getHost());
+            if (address != null && address.isLoopback()) {
+                throw new CommandException(
+                        "nodes cannot reach " + server + ": start the server with --bind-address 0.0.0.0");
+            }
+            return server.getHost() + ":" + (server.getPort() < 0 ? 443 : server.getPort());
+        }
+    }
+
+    /** A new node first checks that the cluster's ranges would not cut it off from its own network. */
+    private static Kubeconfig joinCluster(NodeIdentity identity, ClientConfig bootstrap) throws InterruptedException {
+        if (identity.saved(Instant.now()).isEmpty()) {
+            try (RawApiClient api = new RawApiClient(bootstrap)) {
+                ClusterRanges.ofKubeadmConfig(
+                                api.get(KubeadmManifests.CONFIG_PATH).body())
+                        .ifPresent(ranges -> ranges.check(StoredRanges.NONE, HostNetwork.ofThisMachine())
+                                .forEach(LoggerFactory.getLogger(NodeCommand.class)::warn));
+            }
+        }
+        return identity.join(bootstrap, Instant.now());
     }
 
     private static URI url(String server) {

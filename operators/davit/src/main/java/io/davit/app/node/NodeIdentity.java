@@ -9,14 +9,19 @@ import io.davit.node.NodeAccounts;
 import io.davit.pki.Credential;
 import io.davit.pki.KeyRequest;
 import io.davit.pki.Kubeconfig;
+import io.davit.pki.Pem;
+import io.davit.pki.Signer;
+import io.davit.pki.SigningRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -31,6 +36,8 @@ public final class NodeIdentity {
     private static final String REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int TRIES = 1_200;
+    private static final Duration LIFETIME = Duration.ofDays(365);
+    private static final List<String> USAGES = List.of("digital signature", "key encipherment", "client auth");
 
     private final Path file;
     private final String user;
@@ -57,9 +64,24 @@ public final class NodeIdentity {
 
     /** Reuses the saved certificate if it belongs to the same cluster, and otherwise requests a new one. */
     public Kubeconfig join(ClientConfig bootstrap, Instant now) throws InterruptedException {
-        Optional<Kubeconfig> saved =
-                saved(now).filter(own -> bootstrap.authorities().contains(own.authority()));
-        return saved.isPresent() ? save(bootstrap, saved.get().user()) : request(bootstrap);
+        Optional<Credential> saved = savedFor(bootstrap, now);
+        return saved.isPresent() ? save(bootstrap, saved.get()) : request(bootstrap);
+    }
+
+    /** Joins the server in this process. Its CA signs directly, because a webhook or a policy could reject a CSR. */
+    public Kubeconfig joinLocally(ClientConfig cluster, Signer signer, Instant now) {
+        return save(cluster, savedFor(cluster, now).orElseGet(() -> {
+            KeyRequest key = KeyRequest.of(user, NodeAccounts.GROUP);
+            X509Certificate issued =
+                    signer.sign(SigningRequest.fromPem(key.pem().getBytes(UTF_8)), USAGES, LIFETIME, now);
+            return key.with(Pem.certificates(List.of(issued)).getBytes(UTF_8));
+        }));
+    }
+
+    private Optional<Credential> savedFor(ClientConfig cluster, Instant now) {
+        return saved(now)
+                .filter(own -> cluster.authorities().contains(own.authority()))
+                .map(Kubeconfig::user);
     }
 
     /**
@@ -80,13 +102,11 @@ public final class NodeIdentity {
         KeyRequest key = KeyRequest.of(user, NodeAccounts.GROUP);
         String name = "node-csr-" + UUID.randomUUID();
         ObjectNode request = NodeRbac.object("certificates.k8s.io/v1", "CertificateSigningRequest", name);
-        request.putObject("spec")
+        ArrayNode usages = request.putObject("spec")
                 .put("signerName", "kubernetes.io/kube-apiserver-client-kubelet")
                 .put("request", Base64.getEncoder().encodeToString(key.pem().getBytes(UTF_8)))
-                .putArray("usages")
-                .add("digital signature")
-                .add("key encipherment")
-                .add("client auth");
+                .putArray("usages");
+        USAGES.forEach(usages::add);
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             NodeRbac.require(api.create(REQUESTS, request));
             for (int i = 0; i < TRIES; i++) {

@@ -1,10 +1,12 @@
 package io.davit.app.node;
 
 import io.davit.app.client.RawApiClient;
+import io.davit.app.server.BundledManifests;
 import io.davit.containers.linux.NodeException;
 import io.davit.model.json.Json;
 import io.davit.node.NodeAccounts;
 import java.util.List;
+import java.util.function.Consumer;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,21 +23,23 @@ public final class NodeRbac {
     private NodeRbac() {}
 
     /** Allows nodes to read what kube-proxy, CoreDNS and a network plugin read, and to renew their certificates. */
-    public static void grantToNodes(RawApiClient api) {
+    public static void grantToNodes(Consumer<ObjectNode> apply) {
         ObjectNode role = object(RBAC + "/v1", "ClusterRole", NETWORK);
         ArrayNode rules = role.putArray("rules");
         watch(rules, "", "namespaces", "nodes", "persistentvolumes", "pods", "services");
         watch(rules, "discovery.k8s.io", "endpointslices");
         watch(rules, "networking.k8s.io", "networkpolicies");
-        require(api.apply("/apis/" + RBAC + "/v1/clusterroles/" + NETWORK, role));
-        bind(api, NETWORK, NETWORK, NodeAccounts.GROUP);
-        bind(api, "davit:node-certificate-renewal", REQUESTS + "selfnodeclient", NodeAccounts.GROUP);
+        apply.accept(role);
+        bind(apply, NETWORK, NETWORK, NodeAccounts.GROUP);
+        bind(apply, "davit:node-certificate-renewal", REQUESTS + "selfnodeclient", NodeAccounts.GROUP);
     }
 
-    /** Allows join tokens to request a node certificate and have it approved. */
-    static void grantToTokens(RawApiClient api) {
-        bind(api, "davit:node-bootstrap", "system:node-bootstrapper", JOINING);
-        bind(api, "davit:node-bootstrap-approval", REQUESTS + "nodeclient", JOINING);
+    /** Grants what {@code davit node join} needs: the nodes' permissions, and node certificates for join tokens. */
+    static void grantToAgents(RawApiClient api) {
+        Consumer<ObjectNode> apply = object -> require(api.apply(BundledManifests.path(object), object));
+        grantToNodes(apply);
+        bind(apply, "davit:node-bootstrap", "system:node-bootstrapper", JOINING);
+        bind(apply, "davit:node-bootstrap-approval", REQUESTS + "nodeclient", JOINING);
     }
 
     static ObjectNode object(String version, String kind, String name) {
@@ -61,7 +65,7 @@ public final class NodeRbac {
         rule.putArray("verbs").add("list").add("watch");
     }
 
-    private static void bind(RawApiClient api, String name, String role, String group) {
+    private static void bind(Consumer<ObjectNode> apply, String name, String role, String group) {
         ObjectNode binding = object(RBAC + "/v1", "ClusterRoleBinding", name);
         binding.putObject("roleRef")
                 .put("apiGroup", RBAC)
@@ -72,6 +76,6 @@ public final class NodeRbac {
                 .put("apiGroup", RBAC)
                 .put("kind", "Group")
                 .put("name", group);
-        require(api.apply("/apis/" + RBAC + "/v1/clusterrolebindings/" + name, binding));
+        apply.accept(binding);
     }
 }

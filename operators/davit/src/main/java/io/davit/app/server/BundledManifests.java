@@ -3,6 +3,8 @@ package io.davit.app.server;
 import io.davit.kinds.codec.YamlBody;
 import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionKind;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
 import io.davit.model.meta.Meta;
 import io.davit.registry.Registry;
 import io.davit.registry.request.ResourceTarget;
@@ -11,15 +13,17 @@ import io.davit.registry.write.AppliedBody;
 import io.davit.registry.write.WriteOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Applies manifests directly to the registry. A client would cost each start a second of CPU time and keep its threads. */
-final class BundledManifests {
+public final class BundledManifests {
 
     private BundledManifests() {}
 
-    static List<ObjectNode> read(String manifests) {
+    public static List<ObjectNode> read(String manifests) {
         try {
             return YamlBody.readAll(manifests.getBytes(StandardCharsets.UTF_8)).stream()
                     .map(YamlBody::root)
@@ -39,6 +43,35 @@ final class BundledManifests {
                         new AppliedBody(object, List.of()),
                         force,
                         WriteOptions.system(manager));
+    }
+
+    /**
+     * Applies an object at startup. A rejection is only logged, because a user's object may be in the way.
+     *
+     * @param force whether to overwrite an administrator's changes, instead of leaving the object as it is
+     */
+    public static void publish(Registry registry, ObjectNode object, boolean force) {
+        try {
+            apply(registry, object, "davit", force);
+        } catch (ApiException e) {
+            if (e.reason() != Reason.CONFLICT) {
+                LoggerFactory.getLogger(BundledManifests.class)
+                        .warn("Failed to apply {}: {}", path(object), e.getMessage());
+            }
+        }
+    }
+
+    /** Returns the API path of an object whose kind has a regular plural. */
+    public static String path(ObjectNode object) {
+        String version = object.path("apiVersion").asString();
+        Meta meta = Meta.of(object);
+        return "/%s/%s%s/%ss/%s"
+                .formatted(
+                        version.contains("/") ? "apis" : "api",
+                        version,
+                        meta.namespace().isEmpty() ? "" : "/namespaces/" + meta.namespace(),
+                        object.path("kind").asString().toLowerCase(Locale.ROOT),
+                        meta.name());
     }
 
     private static ResourceTarget target(Registry registry, ObjectNode object) {

@@ -1,16 +1,14 @@
 package io.davit.app.server;
 
 import io.davit.apiserver.DavitServer;
-import io.davit.model.error.ApiException;
-import io.davit.model.error.Reason;
+import io.davit.app.cli.CommandException;
+import io.davit.kinds.codec.YamlBody;
 import io.davit.pki.Pem;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The public ConfigMap {@code kube-public/cluster-info}, from which joining nodes discover the server's URL and CA.
@@ -18,9 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @see <a href="https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/#create-the-public-cluster-info-configmap">kubeadm's
  *     cluster-info</a>
  */
-final class ClusterInfo {
+public final class ClusterInfo {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterInfo.class);
+    public static final String PATH = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
 
     private static final String MANIFESTS = """
             apiVersion: rbac.authorization.k8s.io/v1
@@ -57,14 +55,23 @@ final class ClusterInfo {
         String authority = Pem.certificates(List.of(server.options().keyring().authority()));
         String manifests = MANIFESTS.formatted(
                 address, Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)));
-        for (ObjectNode object : BundledManifests.read(manifests)) {
-            try {
-                BundledManifests.apply(server.registry(), object, "davit", false);
-            } catch (ApiException e) {
-                if (e.reason() != Reason.CONFLICT) {
-                    LOG.warn("Failed to publish kube-public/cluster-info: {}", e.getMessage());
-                }
+        BundledManifests.read(manifests).forEach(object -> BundledManifests.publish(server.registry(), object, false));
+    }
+
+    /** Returns the server's URL in the ConfigMap's kubeconfig. */
+    public static URI server(String kubeconfig) {
+        try {
+            URI server = new URI(YamlBody.read(kubeconfig.getBytes(StandardCharsets.UTF_8))
+                    .root()
+                    .at("/clusters/0/cluster/server")
+                    .asString(""));
+            if (server.getHost() != null) {
+                return server;
             }
+        } catch (YamlBody.InvalidYamlException | URISyntaxException e) {
+            // reported below
         }
+        throw new CommandException(
+                "the ConfigMap kube-public/cluster-info has no server URL: delete it and restart the server");
     }
 }

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RunningServer implements AutoCloseable {
 
-    /** The cluster IP of the {@code kubernetes} Service: the first address in the default Service CIDR. */
+    /** The default cluster IP of the {@code kubernetes} Service. If it has another, the server adds that to its certificate. */
     private static final String SERVICE_ADDRESS = "10.0.0.1";
 
     /** How long to wait for etcd, which may start later when machines boot together. */
@@ -204,7 +204,7 @@ public final class RunningServer implements AutoCloseable {
         URI reached = plan.reach().isLocal() ? server.url() : server.advertisedUrl();
         server.keepKubeconfig(file, reached);
         if (options.bootstrapTokens()) {
-            ClusterInfo.publish(server, reached);
+            ClusterInfo.publish(server, plan.reach().urlForNodes(reached));
         }
         this.kubeconfig = file.toAbsolutePath().normalize();
         this.address = reached;

@@ -1,11 +1,14 @@
 package io.davit.app.server;
 
 import io.davit.app.cli.CommandException;
+import io.davit.app.network.HostNetwork;
 import io.davit.pki.HostNames;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,11 +20,16 @@ import org.jspecify.annotations.Nullable;
  * @param bind the IP address to listen on
  * @param advertised the IP address that other machines use; empty for a loopback-only server
  * @param others additional names and addresses, such as a load balancer's
+ * @param endpoint the URL that nodes use instead of the advertised address; null if there is none
  */
-public record ServerAddresses(String bind, String advertised, List<String> others) {
+public record ServerAddresses(
+        String bind,
+        String advertised,
+        List<String> others,
+        @Nullable URI endpoint) {
 
     public ServerAddresses(String bind, String advertised) {
-        this(bind, advertised, List.of());
+        this(bind, advertised, List.of(), null);
     }
 
     public static final ServerAddresses THIS_MACHINE = new ServerAddresses("127.0.0.1", "");
@@ -55,7 +63,36 @@ public record ServerAddresses(String bind, String advertised, List<String> other
                 throw new CommandException("--tls-san must be a host name or an IP address, not \"" + name + "\"");
             }
         }
-        return new ServerAddresses(bind, advertised, List.copyOf(names));
+        return new ServerAddresses(bind, advertised, List.copyOf(names), endpoint);
+    }
+
+    /** Returns a copy whose nodes connect to a host and an optional port, which the serving certificate then includes. */
+    public ServerAddresses withEndpoint(String hostAndPort) {
+        try {
+            URI url = new URI("https://" + hostAndPort);
+            if (url.getPort() != 0
+                    && url.getPort() <= 65_535
+                    && hostAndPort.equals(url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()))) {
+                return new ServerAddresses(
+                        bind,
+                        advertised,
+                        Stream.concat(others.stream(), Stream.of(url.getHost())).toList(),
+                        url);
+            }
+        } catch (URISyntaxException e) {
+            // reported below
+        }
+        throw new CommandException(
+                "--control-plane-endpoint must be a host and an optional port, such as api.example.com:6443, not \""
+                        + hostAndPort + "\"");
+    }
+
+    /** @param own the URL of this server */
+    URI urlForNodes(URI own) {
+        if (endpoint == null) {
+            return own;
+        }
+        return endpoint.getPort() < 0 ? URI.create(endpoint + ":" + own.getPort()) : endpoint;
     }
 
     /** Returns whether only local clients can connect directly. Others may still connect through a proxy. */
@@ -85,7 +122,7 @@ public record ServerAddresses(String bind, String advertised, List<String> other
             List<InetAddress> usable = NetworkInterface.networkInterfaces()
                     .filter(ServerAddresses::isUp)
                     // On a node that runs containers, these interfaces carry the pod gateway address.
-                    .sorted(Comparator.comparing(each -> each.getName().matches("lo|veth.*")))
+                    .sorted(Comparator.comparing(each -> HostNetwork.isClusterInterface(each.getName())))
                     .flatMap(NetworkInterface::inetAddresses)
                     .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
                     .toList();

@@ -208,6 +208,7 @@ public final class UpCommand implements Callable<Integer> {
         UnaryOperator<DavitServerOptions> settings =
                 options -> given.apply(runtime.isReal() ? options.withBootstrapTokens() : options);
         UnaryOperator<DavitServerOptions> pages = console.settings(access::issuers);
+        UnaryOperator<DavitServerOptions> network = runtime.networkSettings();
         AuditOptions audited = audit.read();
         List<Controller> real =
                 runtime.controllers(data != null ? data : DefaultPaths.DATA, access.reach(), port, !balancer.isOff());
@@ -230,11 +231,18 @@ public final class UpCommand implements Callable<Integer> {
                 backups.home(directory),
                 damaged,
                 access.reach(),
-                options -> pages.apply(plugins.apply(encrypted(settings.apply(limits.apply(options.withServiceAccounts()
-                        .withEventTtl(events)
-                        .withAudit(audited)
-                        .withTracing(traced)))))),
+                options -> network.apply(
+                        pages.apply(plugins.apply(encrypted(settings.apply(limits.apply(options.withServiceAccounts()
+                                .withEventTtl(events)
+                                .withAudit(audited)
+                                .withTracing(traced))))))),
                 shared));
+        try {
+            runtime.publish(runningServer.server().registry());
+        } catch (RuntimeException e) {
+            runningServer.close();
+            throw e;
+        }
         return new Started(runningServer, directory, dns);
     }
 
@@ -266,7 +274,7 @@ public final class UpCommand implements Callable<Integer> {
             stopped.countDown();
         };
         runningServer.whenLost(fail::accept);
-        stopNode.complete(runtime.startNode(runningServer.kubeconfig(), out, fail));
+        stopNode.complete(runtime.startNode(runningServer, out, fail));
         stopped.await();
         return code.get();
     }

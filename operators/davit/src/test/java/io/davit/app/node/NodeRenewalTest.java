@@ -48,6 +48,13 @@ class NodeRenewalTest {
             assertThat(second.user().key()).isNotEqualTo(first.user().key());
             assertThat(identity.saved(now).orElseThrow().user().certificate())
                     .isEqualTo(second.user().certificate());
+
+            NodeIdentity local = new NodeIdentity(temp.resolve("local"), "local");
+            Kubeconfig signed = local.joinLocally(
+                    ClientConfig.read(runningServer.kubeconfig()),
+                    runningServer.server().options().keyring().signer(),
+                    now);
+            assertThat(local.renewed(signed, end).user()).isNotEqualTo(signed.user());
         }
     }
 }

@@ -32,7 +32,6 @@ class KubeletJoinIT {
                         List.of(join.substring(join.lastIndexOf(' ') + 1).split("@"));
 
                 writeBootstrapKubeconfig(node, token.getFirst());
-                assertKubeadmDiscoversTheCluster(node, token.getFirst(), token.getLast());
 
                 node.run("kubectl run hello --image busybox:1.37 -- sh -c 'echo hello from $HOSTNAME; sleep 600'");
                 node.awaitCondition("pod/hello", "Ready");
@@ -52,20 +51,11 @@ class KubeletJoinIT {
 
     /** The node starts its kubelet as soon as the file is complete. */
     private static void writeBootstrapKubeconfig(Node node, String token) throws Exception {
-        List<String> commands = Guide.page("containers.md").commands().stream()
+        List<String> commands = Guide.page("kubeadm.md").commands().stream()
                 .filter(command -> command.startsWith("kubectl --kubeconfig bootstrap.conf"))
                 .toList();
         assertThat(commands).isNotEmpty();
         node.run("cd %s; mkdir pki; cp davit/pki/ca.crt pki; SERVER=https://%s TOKEN=%s; %s"
                 .formatted(quote(node.directory()), SERVER, token, String.join("; ", commands)));
-    }
-
-    /** After the discovery, kubeadm fails for lack of its own ConfigMaps. */
-    private static void assertKubeadmDiscoversTheCluster(Node node, String token, String hash) throws Exception {
-        assertThat(node.run(
-                        "kubeadm join phase preflight %s --ignore-preflight-errors all --node-name other --token %s --discovery-token-ca-cert-hash %s -v 1 || true"
-                                .formatted(SERVER, token, hash)))
-                .contains(
-                        "Cluster info signature and contents are valid and TLS certificate validates against pinned roots");
     }
 }

@@ -50,6 +50,18 @@ final class Node {
         start(version);
     }
 
+    /** Starts a machine that is ready for {@code kubeadm join}. */
+    void startForKubeadm(String version, String name, String address) throws IOException, InterruptedException {
+        terminal.run("export CONTROL_PLANE=kubeadm");
+        terminal.run("export NODE_NAME=" + name);
+        terminal.run("export NODE_ADDRESS=" + address);
+        start(version);
+    }
+
+    void linkTo(Node other) throws IOException, InterruptedException {
+        terminal.run(cluster("link") + " " + quote(other.directory));
+    }
+
     void stop() throws IOException, InterruptedException {
         terminal.run(cluster("down"));
     }

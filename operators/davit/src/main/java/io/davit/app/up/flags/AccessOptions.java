@@ -49,6 +49,14 @@ public final class AccessOptions {
             description = "Extra host names and IP addresses for the serving certificate, such as a load balancer's.")
     private List<String> others = List.of();
 
+    @OptionGroup(Heading.SERVING)
+    @Option(
+            names = "--control-plane-endpoint",
+            paramLabel = "HOST[:PORT]",
+            description =
+                    "The address that kubelets and kube-proxy connect to, such as a load balancer's (default: --advertise-address).")
+    private @Nullable String endpoint;
+
     @OptionGroup(Heading.AUTHENTICATION)
     @Option(
             names = "--anonymous-auth",
@@ -102,7 +110,8 @@ public final class AccessOptions {
     }
 
     public ServerAddresses reach() {
-        return ServerAddresses.of(bind, advertised).behind(others);
+        ServerAddresses addresses = ServerAddresses.of(bind, advertised).behind(others);
+        return endpoint == null ? addresses : addresses.withEndpoint(endpoint);
     }
 
     /** Returns the server settings. Files are read here, so that errors are reported before anything is opened. */

@@ -1,15 +1,17 @@
 package io.davit.app.up.flags;
 
-import io.davit.app.cli.CommandException;
+import io.davit.apiserver.DavitServerOptions;
 import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
-import io.davit.app.help.OptionGroup;
-import io.davit.app.help.OptionGroup.Heading;
+import io.davit.app.kubeadm.AddonController;
+import io.davit.app.kubeadm.KubeadmManifests;
+import io.davit.app.network.ClusterRanges;
 import io.davit.app.node.AgentFlags;
 import io.davit.app.node.NodeAgent;
 import io.davit.app.node.NodeCommand;
 import io.davit.app.node.NodeIdentity;
 import io.davit.app.node.NodeRbac;
+import io.davit.app.server.BundledManifests;
+import io.davit.app.server.RunningServer;
 import io.davit.app.server.ServerAddresses;
 import io.davit.balancer.IngressController;
 import io.davit.containers.NodeSetup;
@@ -19,6 +21,7 @@ import io.davit.containers.settings.NodeSettings;
 import io.davit.metrics.MetricsServer;
 import io.davit.node.volumes.LocalVolumeProvisioner;
 import io.davit.operator.controller.Controller;
+import io.davit.registry.Registry;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -28,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -56,13 +60,11 @@ public final class RuntimeFlags {
                     "The pod runtime: simulated, containerd on this machine (requires root), or none for a control plane whose nodes are other machines (default: simulated).")
     private Choice choice = Choice.SIMULATED;
 
-    @OptionGroup(Heading.NODES)
-    @Option(
-            names = "--cluster-cidr",
-            paramLabel = "CIDR",
-            description =
-                    "The CIDR range for real pods; each node gets a /24 (default: " + NodeIpamController.USUAL + ").")
-    private String range = NodeIpamController.USUAL;
+    @Mixin
+    private NetworkFlags network = new NetworkFlags();
+
+    @Mixin
+    private AddonFlags addons = new AddonFlags();
 
     @Mixin
     private AgentFlags agent = new AgentFlags();
@@ -80,7 +82,8 @@ public final class RuntimeFlags {
      */
     public List<Controller> controllers(Path data, ServerAddresses serverAddresses, int port, boolean balancing) {
         refuse(isReal(), "--nodes", "is for --runtime simulated");
-        refuse(!isReal(), "--cluster-cidr", "needs --runtime containerd or none");
+        List.of(ClusterRanges.PODS_FLAG, "--addons", "--image-repository")
+                .forEach(option -> refuse(!isReal(), option, "needs --runtime containerd or none"));
         CommandSpec.forAnnotatedObject(new AgentFlags())
                 .options()
                 .forEach(option ->
@@ -88,8 +91,11 @@ public final class RuntimeFlags {
         if (!isReal()) {
             return List.of();
         }
-        List<Controller> all =
-                new ArrayList<>(List.of(ranges(), LocalVolumeProvisioner.onNodes(), new MetricsServer()));
+        List<Controller> all = new ArrayList<>(List.of(
+                new NodeIpamController(() -> network.ranges().pods()),
+                new AddonController(addons.addons(), manifests()),
+                LocalVolumeProvisioner.onNodes(),
+                new MetricsServer()));
         if (choice == Choice.CONTAINERD) {
             node = agent.read(data, serverAddresses.advertised(), serverAddresses.isLocal());
         }
@@ -102,37 +108,47 @@ public final class RuntimeFlags {
         return all;
     }
 
+    /** Returns the settings for the address ranges. They read the store, so encryption must be configured first. */
+    public UnaryOperator<DavitServerOptions> networkSettings() {
+        return network.settings(isReal());
+    }
+
+    /** Creates the objects that real nodes need. The server writes them itself, because no webhook runs before a node does. */
+    public void publish(Registry registry) {
+        if (isReal()) {
+            manifests().publishJoinConfiguration(registry);
+        }
+        if (node != null) {
+            NodeRbac.grantToNodes(object -> BundledManifests.publish(registry, object, true));
+        }
+    }
+
     /**
      * Starts the local node agent, if this machine is a node.
      *
      * @param failed called if the node fails permanently
      * @return a callback that stops the agent but leaves pods running
      */
-    public Runnable startNode(Path administrator, PrintWriter out, Consumer<RuntimeException> failed) {
+    public Runnable startNode(RunningServer server, PrintWriter out, Consumer<RuntimeException> failed) {
         NodeSettings settings = node;
-        return settings == null
-                ? () -> {}
-                : NodeCommand.inBackground(() -> run(settings, ClientConfig.read(administrator), out), failed);
+        return settings == null ? () -> {} : NodeCommand.inBackground(() -> run(settings, server, out), failed);
     }
 
-    private static void run(NodeSettings settings, ClientConfig administrator, PrintWriter out)
+    private static void run(NodeSettings settings, RunningServer server, PrintWriter out)
             throws InterruptedException, IOException {
         try (Closeable _ = NodeSetup.lock(settings.directory())) {
-            try (RawApiClient api = new RawApiClient(administrator)) {
-                NodeRbac.grantToNodes(api);
-            }
+
             NodeIdentity identity = new NodeIdentity(settings.directory(), settings.name());
             new NodeAgent(settings, identity, () -> NodeCommand.sayReady(out, settings))
-                    .run(identity.join(administrator, Instant.now()));
+                    .run(identity.joinLocally(
+                            ClientConfig.read(server.kubeconfig()),
+                            server.server().options().keyring().signer(),
+                            Instant.now()));
         }
     }
 
-    private Controller ranges() {
-        try {
-            return new NodeIpamController(range);
-        } catch (IllegalArgumentException e) {
-            throw new CommandException("--cluster-cidr " + e.getMessage(), e);
-        }
+    private KubeadmManifests manifests() {
+        return new KubeadmManifests(network::ranges, addons.imageRepository());
     }
 
     private void refuse(boolean wrong, String option, String why) {

@@ -160,7 +160,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private void connect(Cidr range) {
-        gateway = NodeIpamController.address(range, 1);
+        gateway = range.addressAt(1).toString();
         NodeRoutes.setGateway(gateway);
         try {
             int mtu = USUAL_MTU;

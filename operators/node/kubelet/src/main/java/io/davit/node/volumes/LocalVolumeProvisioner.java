@@ -214,21 +214,27 @@ public final class LocalVolumeProvisioner implements Controller {
         if (name == null) {
             return false;
         }
-        String directory = cluster.api()
+        ObjectMeta node = cluster.api()
                 .get(Node.class, null, name)
-                .map(node -> node.getMetadata().getAnnotations())
-                .map(annotations -> annotations.get(DIRECTORY))
-                .orElseThrow(() -> new IllegalStateException("node " + name + " has no annotation " + DIRECTORY));
-        volume.getSpec().setHostPath(null);
-        volume.getSpec()
-                .setLocal(new LocalVolumeSource(
-                        null, directory + "/" + volume.getMetadata().getName()));
+                .orElseThrow(() -> new IllegalStateException("node " + name + " does not exist"))
+                .getMetadata();
+        String directory = node.getAnnotations().get(DIRECTORY);
+        if (directory == null) {
+            // A kubelet creates a host path but never deletes it, so the volume stays as the record of its data.
+            volume.getSpec().setPersistentVolumeReclaimPolicy("Retain");
+        } else {
+            volume.getSpec().setHostPath(null);
+            volume.getSpec()
+                    .setLocal(new LocalVolumeSource(
+                            null, directory + "/" + volume.getMetadata().getName()));
+        }
+        String hostname = node.getLabels().getOrDefault("kubernetes.io/hostname", name);
         volume.getSpec()
                 .setNodeAffinity(new VolumeNodeAffinityBuilder()
                         .withNewRequired()
                         .addNewNodeSelectorTerm()
                         .addToMatchExpressions(
-                                new NodeSelectorRequirement("kubernetes.io/hostname", "In", List.of(name)))
+                                new NodeSelectorRequirement("kubernetes.io/hostname", "In", List.of(hostname)))
                         .endNodeSelectorTerm()
                         .endRequired()
                         .build());

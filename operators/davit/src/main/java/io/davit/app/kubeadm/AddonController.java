@@ -1,0 +1,166 @@
+package io.davit.app.kubeadm;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.davit.admission.verdict.Result;
+import io.davit.app.server.BundledManifests;
+import io.davit.app.server.ClusterInfo;
+import io.davit.model.meta.Meta;
+import io.davit.node.volumes.LocalVolumeProvisioner;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.NodeSystemInfo;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Labels the nodes that run the Kubernetes kubelet, and installs kube-proxy and CoreDNS for them. Davit's node agent
+ * needs neither. Each addon is applied once per start, which upgrades it with the server.
+ */
+public final class AddonController implements Controller {
+
+    public static final List<String> ADDONS = List.of("kube-proxy", "coredns");
+
+    private static final Logger LOG = LoggerFactory.getLogger(AddonController.class);
+    private static final String NODE_LABEL = "davit.io/addons";
+    private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
+    private static final String MANAGER = "davit";
+    private static final String NAMESPACE = "kube-system";
+
+    private final List<String> addons;
+    private final KubeadmManifests manifests;
+
+    public AddonController(List<String> addons, KubeadmManifests manifests) {
+        this.addons = List.copyOf(addons);
+        this.manifests = manifests;
+    }
+
+    @Override
+    public String name() {
+        return "addon-controller";
+    }
+
+    @Override
+    public Reconciler start(Cluster cluster) {
+        Set<String> pending = ConcurrentHashMap.newKeySet();
+        pending.addAll(addons);
+        Cache<Node> nodes = cluster.watch(Node.class, node -> isUnlabeledKubelet(node) ? Key.of(node) : null);
+        cluster.watchAll(
+                Node.class,
+                node -> "true".equals(label(node, NODE_LABEL))
+                        ? pending.stream()
+                                .map(addon -> new Key(NAMESPACE, addon))
+                                .toList()
+                        : List.of());
+        return key -> {
+            if (key.namespace() == null) {
+                return labelNode(cluster.api(), nodes, key);
+            }
+            if (pending.contains(key.name())) {
+                install(cluster.api(), key.name());
+                pending.remove(key.name());
+            }
+            return Result.done();
+        };
+    }
+
+    /** A cluster that had kubelets before it had kubeadm's configuration runs its own proxy and DNS. */
+    private static Result labelNode(ClusterClient api, Cache<Node> nodes, Key key) {
+        Optional<Instant> configured =
+                api.get(ConfigMap.class, NAMESPACE, "kubeadm-config").map(AddonController::created);
+        if (configured.isEmpty()) {
+            return Result.requeueAfter(Duration.ofSeconds(5));
+        }
+        if (nodes.all().stream()
+                .noneMatch(node -> isUnlabeledKubelet(node) && created(node).isBefore(configured.get()))) {
+            var patch = JsonNodeFactory.instance.objectNode();
+            patch.putObject("metadata").putObject("labels").put(NODE_LABEL, "true");
+            nodes.get(key)
+                    .filter(AddonController::isUnlabeledKubelet)
+                    .ifPresent(node -> api.merge(Node.class, node.getMetadata(), patch, MANAGER));
+        }
+        return Result.done();
+    }
+
+    private static boolean isUnlabeledKubelet(Node node) {
+        return label(node, NODE_LABEL) == null
+                && !node.getMetadata().getAnnotations().containsKey(LocalVolumeProvisioner.DIRECTORY)
+                && Optional.ofNullable(node.getStatus())
+                        .map(NodeStatus::getNodeInfo)
+                        .map(NodeSystemInfo::getContainerRuntimeVersion)
+                        .filter(runtime -> !runtime.isEmpty() && !runtime.startsWith("simulated://"))
+                        .isPresent();
+    }
+
+    private void install(ClusterClient api, String addon) {
+        URI server = ClusterInfo.server(
+                api.read(ClusterInfo.PATH, ConfigMap.class).getData().getOrDefault("kubeconfig", ""));
+        List<ObjectNode> objects = manifests.addon(addon, server);
+        objects.stream()
+                .map(BundledManifests::path)
+                .filter(path -> isForeign(api, path))
+                .findFirst()
+                .ifPresentOrElse(
+                        path -> LOG.warn(
+                                "Skipping the addon {}: Davit did not create {}. Omit the addon from --addons",
+                                addon,
+                                path),
+                        () -> objects.forEach(object -> apply(api, object)));
+    }
+
+    private static boolean isForeign(ClusterClient api, String path) {
+        try {
+            return !MANAGER.equals(label(api.read(path, GenericKubernetesResource.class), MANAGED_BY));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != 404) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private static void apply(ClusterClient api, ObjectNode object) {
+        Meta.of(object).label(MANAGED_BY, MANAGER);
+        String path = BundledManifests.path(object);
+        try {
+            api.send(
+                    "PATCH",
+                    path + "?fieldManager=" + MANAGER,
+                    "application/apply-patch+yaml",
+                    JsonMapper.shared().convertValue(object, Map.class));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != 409) {
+                throw e;
+            }
+            LOG.warn("Not updating {}, which an administrator has changed", path);
+        }
+    }
+
+    private static @Nullable String label(HasMetadata object, String name) {
+        return object.getMetadata().getLabels().get(name);
+    }
+
+    private static Instant created(HasMetadata object) {
+        return Instant.parse(object.getMetadata().getCreationTimestamp());
+    }
+}

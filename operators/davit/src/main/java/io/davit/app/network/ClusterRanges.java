@@ -1,0 +1,145 @@
+package io.davit.app.network;
+
+import io.davit.app.cli.CommandException;
+import io.davit.kinds.codec.YamlBody;
+import io.davit.model.name.Cidr;
+import io.davit.model.name.Ip;
+import io.davit.registry.bootstrap.Bootstrap;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** The address ranges of a cluster's Services and pods. */
+public record ClusterRanges(Cidr services, Cidr pods) {
+
+    public static final String SERVICES_FLAG = "--service-cluster-ip-range";
+    public static final String PODS_FLAG = "--cluster-cidr";
+    public static final String DEFAULT_PODS = "10.244.0.0/16";
+
+    /** In order of preference. */
+    private static final List<Cidr> DEFAULT_SERVICES =
+            List.of(Bootstrap.DEFAULT_SERVICE_RANGE, Cidr.of("10.96.0.0/16"), Cidr.of("172.30.0.0/16"));
+
+    private static final int NODE_PREFIX = 24;
+
+    /**
+     * Chooses each range from its flag, the stored cluster or the default, in that order. The default for Services avoids
+     * the machine's networks; the one for pods is fixed, because the manifests of CNI plugins assume it.
+     *
+     * @throws CommandException if a flag contradicts the default ServiceCIDR
+     */
+    public static ClusterRanges choose(
+            Optional<Cidr> services, Optional<Cidr> pods, StoredRanges stored, List<HostNetwork> host) {
+        if (services.isPresent() && stored.serviceCidr().isPresent() && !services.equals(stored.serviceCidr())) {
+            throw new CommandException(
+                    "%s is %s, but this cluster's ServiceCIDR \"kubernetes\" is %s: omit the flag, or use a new data directory"
+                            .formatted(
+                                    SERVICES_FLAG,
+                                    services.get(),
+                                    stored.serviceCidr().get()));
+        }
+        Cidr podRange =
+                pods.or(() -> stored.lastStart().map(ClusterRanges::pods)).orElseGet(() -> Cidr.of(DEFAULT_PODS));
+        Cidr serviceRange = services.or(stored::serviceCidr)
+                .or(() -> stored.lastStart().map(ClusterRanges::services))
+                .or(() -> firstFree(podRange, host))
+                .or(() -> firstFree(
+                        podRange, host.stream().filter(HostNetwork::attached).toList()))
+                .orElse(Bootstrap.DEFAULT_SERVICE_RANGE);
+        return new ClusterRanges(serviceRange, podRange);
+    }
+
+    private static Optional<Cidr> firstFree(Cidr pods, List<HostNetwork> host) {
+        return DEFAULT_SERVICES.stream()
+                .filter(range -> !range.overlaps(pods)
+                        && host.stream().map(HostNetwork::range).noneMatch(range::overlaps))
+                .findFirst();
+    }
+
+    /**
+     * Checks that real nodes can use these ranges.
+     *
+     * @return warnings about overlaps with routes and DNS servers, and about all overlaps of ranges that are already in use
+     * @throws CommandException if a range that is new to nodes overlaps the other range or an attached network
+     */
+    public List<String> check(StoredRanges stored, List<HostNetwork> host) {
+        boolean servicesInUse = stored.realNodes() && stored.serviceCidr().isPresent();
+        boolean podsInUse = stored.realNodes()
+                && stored.lastStart().map(last -> last.pods.equals(pods)).orElse(true);
+        List<String> warnings = new ArrayList<>();
+        if (pods.overlaps(services)) {
+            report(
+                    "%s %s overlaps with the addresses of Services, %s".formatted(PODS_FLAG, pods, services),
+                    !(servicesInUse && podsInUse && stored.lastStart().isPresent()),
+                    warnings);
+        }
+        for (HostNetwork network : host) {
+            if (services.overlaps(network.range())) {
+                report(overlap(SERVICES_FLAG, services, network), network.attached() && !servicesInUse, warnings);
+            }
+            boolean mayLeadToPods = !network.attached() && network.range().length() >= NODE_PREFIX;
+            if (pods.overlaps(network.range()) && !mayLeadToPods) {
+                report(overlap(PODS_FLAG, pods, network), network.attached() && !podsInUse, warnings);
+            }
+        }
+        return warnings;
+    }
+
+    private static String overlap(String flag, Cidr range, HostNetwork network) {
+        return "the cluster's range %s overlaps this machine's %s, which nodes would not reach: create the cluster with another %s"
+                .formatted(range, network.description(), flag);
+    }
+
+    private static void report(String problem, boolean fatal, List<String> warnings) {
+        if (fatal) {
+            throw new CommandException(problem);
+        }
+        warnings.add(problem);
+    }
+
+    /** Reads the ranges from the ConfigMap {@code kubeadm-config}; empty unless it has two valid IPv4 ranges. */
+    public static Optional<ClusterRanges> ofKubeadmConfig(JsonNode configMap) {
+        try {
+            JsonNode networking = YamlBody.read(configMap
+                            .at("/data/ClusterConfiguration")
+                            .asString("")
+                            .getBytes(StandardCharsets.UTF_8))
+                    .root()
+                    .path("networking");
+            return Optional.of(new ClusterRanges(
+                    parseServices(networking.path("serviceSubnet").asString("")),
+                    parsePods(networking.path("podSubnet").asString(""))));
+        } catch (YamlBody.InvalidYamlException | CommandException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    /** The smallest range still has a tenth address, which is for cluster DNS. */
+    public static Cidr parseServices(String text) {
+        return parse(SERVICES_FLAG, text, 28, "10.96.0.0/16");
+    }
+
+    public static Cidr parsePods(String text) {
+        return parse(PODS_FLAG, text, NODE_PREFIX, DEFAULT_PODS);
+    }
+
+    private static Cidr parse(String flag, String text, int longestPrefix, String example) {
+        Cidr range = Cidr.strict(text);
+        if (range == null
+                || !range.isV4()
+                || !range.isNetwork()
+                || range.length() < 8
+                || range.length() > longestPrefix) {
+            throw new CommandException("%s must be an IPv4 block from /8 to /%d, such as %s, not \"%s\""
+                    .formatted(flag, longestPrefix, example, text));
+        }
+        Ip first = range.network();
+        if (first.isUnspecified() || first.isLoopback() || first.isLinkLocalUnicast() || first.isMulticast()) {
+            throw new CommandException(
+                    "%s %s is reserved: use a private range, such as %s".formatted(flag, text, example));
+        }
+        return range;
+    }
+}

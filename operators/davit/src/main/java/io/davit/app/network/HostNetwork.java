@@ -1,0 +1,94 @@
+package io.davit.app.network;
+
+import io.davit.containers.linux.HostInfo;
+import io.davit.model.name.Cidr;
+import io.davit.model.name.Ip;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * IPv4 addresses that this machine uses, and would no longer reach if Services or pods had them.
+ *
+ * @param attached whether the machine is in this network, as opposed to having a route to it
+ */
+public record HostNetwork(Cidr range, String description, boolean attached) {
+
+    private static final Pattern CLUSTER_INTERFACE = Pattern.compile(
+            "lo|cni\\d+|(veth|flannel|cali|vxlan\\.calico|tunl|cilium_|lxc[0-9a-f_]{4}|kube-|nodelocaldns).*");
+
+    /** Shorter prefixes are default routes, which VPN clients split in halves. */
+    private static final int SHORTEST_PREFIX = 8;
+
+    /** Returns the machine's subnets and, on Linux, its routes, gateways and DNS servers. Sends no traffic. */
+    public static List<HostNetwork> ofThisMachine() {
+        return Stream.of(
+                        subnets(),
+                        routes(HostInfo.text("/proc/net/route")),
+                        dnsServers(HostInfo.text("/etc/resolv.conf")),
+                        dnsServers(HostInfo.text("/run/systemd/resolve/resolv.conf")))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns whether a node agent, kube-proxy or a common CNI plugin puts the cluster's own addresses on the interface. */
+    public static boolean isClusterInterface(String name) {
+        return CLUSTER_INTERFACE.matcher(name).matches();
+    }
+
+    private static List<HostNetwork> subnets() {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .filter(link -> !isClusterInterface(link.getName()))
+                    .flatMap(link -> link.getInterfaceAddresses().stream()
+                            .map(address -> new Cidr(
+                                    new Ip(address.getAddress().getAddress()), address.getNetworkPrefixLength()))
+                            .filter(range -> range.isV4() && range.length() >= SHORTEST_PREFIX)
+                            .map(range -> new HostNetwork(range, "network " + range + " on " + link.getName(), true)))
+                    .toList();
+        } catch (SocketException noInterfaces) {
+            return List.of();
+        }
+    }
+
+    static List<HostNetwork> routes(String table) {
+        List<HostNetwork> found = new ArrayList<>();
+        for (String line : table.lines().skip(1).toList()) {
+            String[] columns = line.split("\\s+", -1);
+            Cidr destination =
+                    new Cidr(address(columns[1]), address(columns[7]).number().bitCount());
+            Ip gateway = address(columns[2]);
+            if (destination.length() < SHORTEST_PREFIX) {
+                if (!gateway.isUnspecified()) {
+                    found.add(new HostNetwork(new Cidr(gateway, Integer.SIZE), "gateway " + gateway, true));
+                }
+            } else if (!isClusterInterface(columns[0])) {
+                found.add(new HostNetwork(destination, "route to " + destination, false));
+            }
+        }
+        return found;
+    }
+
+    static List<HostNetwork> dnsServers(String resolvConf) {
+        return resolvConf
+                .lines()
+                .map(line -> line.strip().split("\\s+", -1))
+                .filter(words -> words.length > 1 && words[0].equals("nameserver"))
+                .flatMap(words -> Stream.ofNullable(Ip.strict(words[1])))
+                .filter(Ip::isV4)
+                .map(ip -> new HostNetwork(new Cidr(ip, Integer.SIZE), "DNS server " + ip, false))
+                .toList();
+    }
+
+    private static Ip address(String hex) {
+        return new Ip(ByteBuffer.allocate(Integer.BYTES)
+                .order(ByteOrder.nativeOrder())
+                .putInt(Integer.parseUnsignedInt(hex, 16))
+                .array());
+    }
+}

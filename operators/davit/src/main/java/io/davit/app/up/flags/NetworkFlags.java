@@ -1,0 +1,60 @@
+package io.davit.app.up.flags;
+
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
+import io.davit.app.network.ClusterRanges;
+import io.davit.app.network.HostNetwork;
+import io.davit.app.network.StoredRanges;
+import io.davit.model.name.Cidr;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Option;
+
+/** The {@code davit up} options for the address ranges of Services and pods. */
+@OptionGroup(Heading.NODES)
+final class NetworkFlags {
+
+    @Option(
+            names = ClusterRanges.SERVICES_FLAG,
+            paramLabel = "CIDR",
+            description =
+                    "The CIDR range for the Services of a new cluster (default: 10.0.0.0/16, or another if this machine uses that).")
+    private @Nullable String services;
+
+    @Option(
+            names = ClusterRanges.PODS_FLAG,
+            paramLabel = "CIDR",
+            description = "The CIDR range for real pods; each node gets a /24 (default: as at the last start, or "
+                    + ClusterRanges.DEFAULT_PODS + ").")
+    private @Nullable String pods;
+
+    private volatile @Nullable ClusterRanges chosen;
+
+    /** Validates the flags, and returns the settings that choose the ranges once the store is open. */
+    UnaryOperator<DavitServerOptions> settings(boolean realNodes) {
+        Optional<Cidr> serviceRange = Optional.ofNullable(services).map(ClusterRanges::parseServices);
+        Optional<Cidr> podRange = Optional.ofNullable(pods).map(ClusterRanges::parsePods);
+        if (serviceRange.isPresent() && podRange.isPresent()) {
+            new ClusterRanges(serviceRange.get(), podRange.get()).check(StoredRanges.NONE, List.of());
+        }
+        return options -> {
+            StoredRanges stored = StoredRanges.read(options.store(), options.encryption());
+            List<HostNetwork> host = HostNetwork.ofThisMachine();
+            ClusterRanges ranges = ClusterRanges.choose(serviceRange, podRange, stored, host);
+            if (realNodes) {
+                ranges.check(stored, host).forEach(LoggerFactory.getLogger(NetworkFlags.class)::warn);
+            }
+            chosen = ranges;
+            return options.withServiceClusterIpRange(ranges.services());
+        };
+    }
+
+    ClusterRanges ranges() {
+        return Objects.requireNonNull(chosen, "the store is not open yet");
+    }
+}

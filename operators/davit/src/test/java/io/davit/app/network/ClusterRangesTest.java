@@ -1,0 +1,85 @@
+package io.davit.app.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.model.name.Cidr;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClusterRangesTest {
+
+    private static final ClusterRanges DEFAULTS = new ClusterRanges(Cidr.of("10.0.0.0/16"), Cidr.of("10.244.0.0/16"));
+
+    @ParameterizedTest
+    @CsvSource({
+        "192.168.1.5/24, 10.0.0.0/16",
+        "10.0.0.5/24, 10.96.0.0/16",
+        "10.0.200.5/32, 10.96.0.0/16",
+        "10.1.2.3/8, 172.30.0.0/16"
+    })
+    void theDefaultServiceRangeAvoidsTheMachinesNetworks(String network, String expected) {
+        assertThat(ClusterRanges.choose(Optional.empty(), Optional.empty(), StoredRanges.NONE, subnet(network))
+                        .services())
+                .hasToString(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.5/24, --service-cluster-ip-range",
+        "10.244.7.5/24, --cluster-cidr",
+        "10.240.0.5/12, --cluster-cidr"
+    })
+    void anOverlapStopsOnlyAClusterThatHadNoRealNodes(String network, String flag) {
+        StoredRanges simulated = new StoredRanges(Optional.of(DEFAULTS.services()), Optional.empty(), false);
+        StoredRanges real = new StoredRanges(Optional.of(DEFAULTS.services()), Optional.empty(), true);
+
+        assertThatThrownBy(() -> DEFAULTS.check(StoredRanges.NONE, subnet(network)))
+                .hasMessageContainingAll(network, flag);
+        assertThatThrownBy(() -> DEFAULTS.check(simulated, subnet(network))).hasMessageContaining(flag);
+        assertThat(ClusterRanges.choose(Optional.empty(), Optional.empty(), real, subnet(network)))
+                .isEqualTo(DEFAULTS);
+        assertThat(DEFAULTS.check(real, subnet(network)))
+                .singleElement()
+                .asString()
+                .contains(flag);
+    }
+
+    @Test
+    void findsGatewaysAndRoutesButNotThoseOfPods() {
+        List<HostNetwork> routes = HostNetwork.routes("""
+                Iface Destination Gateway Flags RefCnt Use Metric Mask
+                eth0 00000000 0101A8C0 0003 0 0 0 00000000
+                tun0 00000000 00000000 0001 0 0 0 00000080
+                tun0 0005000A 00000000 0001 0 0 0 00FFFFFF
+                cni0 0000F40A 00000000 0001 0 0 0 00FFFFFF
+                eth0 0001F40A 0701A8C0 0003 0 0 0 00FFFFFF
+                """);
+
+        assertThat(routes)
+                .extracting(HostNetwork::description)
+                .containsExactly("gateway 192.168.1.1", "route to 10.0.5.0/24", "route to 10.244.1.0/24");
+        assertThat(DEFAULTS.check(StoredRanges.NONE, routes))
+                .singleElement()
+                .asString()
+                .contains("route to 10.0.5.0/24");
+    }
+
+    @Test
+    void warnsAboutADnsServerInTheServiceRange() {
+        List<HostNetwork> servers =
+                HostNetwork.dnsServers("# nameserver 10.0.0.3\nnameserver\t10.0.0.2\nnameserver ::1\nnameserver\n");
+
+        assertThat(DEFAULTS.check(StoredRanges.NONE, servers))
+                .singleElement()
+                .asString()
+                .contains("DNS server 10.0.0.2");
+    }
+
+    private static List<HostNetwork> subnet(String network) {
+        return List.of(new HostNetwork(Cidr.of(network), network, true));
+    }
+}
