@@ -16,13 +16,23 @@ import io.davit.port.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the API server asks a node for the log of a pod. The node is a plain HTTPS server. */
 class NodeLogsTest {
@@ -100,6 +110,48 @@ class NodeLogsTest {
         assertThat(log.statusCode()).isEqualTo(200);
         assertThat(log.body()).isEqualTo("asked for /containerLogs/default/there/c?tailLines=5&timestamps=true\n");
         assertThat(log("missing", "").statusCode()).isEqualTo(404);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"binary.k8s.io", "base64.binary.k8s.io"})
+    void streamsALogOverAWebSocket(String protocol) throws Exception {
+        StringBuilder received = new StringBuilder();
+        CompletableFuture<Integer> closed = new CompletableFuture<>();
+        WebSocket socket = server.client()
+                .newWebSocketBuilder()
+                .header("Authorization", "Bearer " + LocalServer.ADMIN)
+                .subprotocols(protocol)
+                .buildAsync(
+                        URI.create("wss://127.0.0.1:" + server.port() + "/api/v1/namespaces/default/pods/there/log"),
+                        new WebSocket.Listener() {
+                            @Override
+                            public @Nullable CompletionStage<?> onBinary(
+                                    WebSocket from, ByteBuffer data, boolean last) {
+                                received.append(StandardCharsets.UTF_8.decode(data));
+                                from.request(1);
+                                return null;
+                            }
+
+                            @Override
+                            public @Nullable CompletionStage<?> onText(
+                                    WebSocket from, CharSequence data, boolean last) {
+                                return onBinary(
+                                        from,
+                                        ByteBuffer.wrap(Base64.getDecoder().decode(data.toString())),
+                                        last);
+                            }
+
+                            @Override
+                            public CompletionStage<?> onClose(WebSocket from, int code, String reason) {
+                                closed.complete(code);
+                                return closed;
+                            }
+                        })
+                .get(1, TimeUnit.MINUTES);
+
+        assertThat(closed.get(1, TimeUnit.MINUTES)).isEqualTo(WebSocket.NORMAL_CLOSURE);
+        assertThat(socket.getSubprotocol()).isEqualTo(protocol);
+        assertThat(received).hasToString("asked for /containerLogs/default/there/c\n");
     }
 
     @Test

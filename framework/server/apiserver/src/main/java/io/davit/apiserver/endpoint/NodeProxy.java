@@ -4,22 +4,30 @@ import io.davit.apiserver.node.NodeAddress;
 import io.davit.apiserver.node.NodeClient;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringEncoder;
+import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import org.springframework.http.server.reactive.ServerHttpResponse;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.netty.Connection;
 import reactor.netty.http.server.HttpServerRequest;
+import reactor.netty.http.server.WebsocketServerSpec;
 
 /**
  * Proxies requests to node agents.
@@ -31,6 +39,7 @@ import reactor.netty.http.server.HttpServerRequest;
 final class NodeProxy {
 
     private static final int LONGEST_REFUSAL = 64 * 1024;
+    private static final String BASE64 = "base64.binary.k8s.io";
 
     /** The headers that negotiate a connection upgrade. */
     private static final List<String> PROTOCOL = List.of(
@@ -65,16 +74,47 @@ final class NodeProxy {
                 target.addParam(option, request.query().first(option));
             }
         }
-        return get(request, node, target.toString());
+        return request.header("Upgrade").equalsIgnoreCase("websocket")
+                ? get(node, target.toString(), (type, body) -> sendOverWebSocket(request, body))
+                : get(request, node, target.toString());
     }
 
     /** Proxies a GET request. */
     Mono<Void> get(ApiRequest request, NodeAddress node, String target) {
+        return get(node, target, (type, body) -> Responses.stream(request, type, body));
+    }
+
+    /** Streams a log as kube-apiserver does: an empty message, then the bytes in binary or Base64 messages. */
+    private static Mono<Void> sendOverWebSocket(ApiRequest request, Flux<byte[]> body) {
+        // Subscribes before the handshake, because the client discards a complete response that has no subscriber.
+        return Flux.mergeSequential(Mono.just(new byte[0]), body)
+                .switchOnFirst((first, messages) -> handshakeAndSend(request, messages))
+                .then();
+    }
+
+    private static Mono<Void> handshakeAndSend(ApiRequest request, Flux<byte[]> messages) {
+        ServerHttpResponse response = request.exchange().getResponse();
+        response.setStatusCode(HttpStatus.SWITCHING_PROTOCOLS);
+        return Responses.netty(response, HttpStatus.SWITCHING_PROTOCOLS.value())
+                .sendWebsocket(
+                        (in, out) -> out.sendObject(messages.map(bytes -> BASE64.equals(out.selectedSubprotocol())
+                                        ? new TextWebSocketFrame(
+                                                Base64.getEncoder().encodeToString(bytes))
+                                        : new BinaryWebSocketFrame(Unpooled.wrappedBuffer(bytes))))
+                                .then()
+                                .then(Mono.defer(() -> out.sendClose(WebSocketCloseStatus.NORMAL_CLOSURE.code(), "")))
+                                .or(in.receive().then()),
+                        WebsocketServerSpec.builder()
+                                .protocols("binary.k8s.io," + BASE64)
+                                .build());
+    }
+
+    private Mono<Void> get(NodeAddress node, String target, BiFunction<String, Flux<byte[]>, Mono<Void>> send) {
         return nodes.get(
                 node,
                 target,
                 answer -> answer.code() == HttpStatus.OK.value()
-                        ? Responses.stream(request, answer.contentType(), answer.body())
+                        ? send.apply(answer.contentType(), answer.body())
                         : text(answer.body()).flatMap(text -> Mono.error(refusal(answer.code(), text))));
     }
 
