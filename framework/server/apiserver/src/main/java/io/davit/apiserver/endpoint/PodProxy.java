@@ -168,6 +168,7 @@ final class PodProxy {
         }
         HttpServerRequest received =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
+        LinkRewriter links = new LinkRewriter(sent.substring(0, sent.length() - target.length()));
         HttpClient client = nodes.pod(
                 agent.apply(place.pod()),
                 place.pod().path("metadata").path("namespace").asString(""),
@@ -178,7 +179,7 @@ final class PodProxy {
                 .request(HttpMethod.valueOf(request.method()))
                 .uri(target.startsWith("/") ? target : "/" + target)
                 .send(ProxyBodies.body(received))
-                .response((answer, content) -> ProxyBodies.answer(request, answer, content))
+                .response((answer, content) -> ProxyBodies.answer(request, answer, content, links))
                 .then()
                 .onErrorMap(
                         failure -> !(failure instanceof ApiException),
@@ -199,6 +200,7 @@ final class PodProxy {
             }
         });
         to.remove(ApiRequest.TARGET);
+        to.remove(HttpHeaderNames.ACCEPT_ENCODING); // links are rewritten only in uncompressed pages
         to.set("X-Forwarded-Host", from.get(HttpHeaderNames.HOST, ""));
         to.set("X-Forwarded-Proto", SECURE);
     }

@@ -27,6 +27,32 @@ final class ProxyBodies {
 
     /** Streams a proxied response to the client. */
     static Mono<Void> answer(ApiRequest request, HttpClientResponse from, ByteBufFlux content) {
+        return answer(request, from, content.asByteArray());
+    }
+
+    /** Streams a pod's response to the client, with its redirects and links pointing at the proxy. */
+    static Mono<Void> answer(ApiRequest request, HttpClientResponse from, ByteBufFlux content, LinkRewriter links) {
+        HttpHeaders headers = from.responseHeaders();
+        String location = headers.get(HttpHeaderNames.LOCATION);
+        if (location != null) {
+            headers.set(HttpHeaderNames.LOCATION, links.url(location));
+        }
+        if (!headers.get(HttpHeaderNames.CONTENT_TYPE, "").startsWith("text/html")
+                || headers.contains(HttpHeaderNames.CONTENT_ENCODING)
+                || headers.contains(HttpHeaderNames.CONTENT_RANGE)) {
+            return answer(request, from, content);
+        }
+        headers.remove(HttpHeaderNames.CONTENT_LENGTH);
+        return answer(
+                request,
+                from,
+                content.asByteArray()
+                        .map(links::next)
+                        .concatWith(Mono.fromSupplier(links::finish))
+                        .filter(part -> part.length > 0));
+    }
+
+    private static Mono<Void> answer(ApiRequest request, HttpClientResponse from, Flux<byte[]> content) {
         int code = from.status().code();
         ServerHttpResponse response = Responses.prepare(request, code, "");
         org.springframework.http.HttpHeaders to = response.getHeaders();
@@ -39,6 +65,6 @@ final class ProxyBodies {
         boolean empty = request.method().equals("HEAD") || code == 204 || code == 304;
         return empty
                 ? response.setComplete()
-                : BackpressuredBody.send(request, Responses.netty(response, code), content.asByteArray());
+                : BackpressuredBody.send(request, Responses.netty(response, code), content);
     }
 }
