@@ -30,6 +30,11 @@
       <artifactId>davit-grpc</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- For probes: the JDK's client rejects a Host header and keeps connections open. -->
+    <dependency>
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -11,6 +11,7 @@ import io.davit.pki.Kubeconfig;
 import io.davit.pki.PkiException;
 import io.davit.registry.Registry;
 import io.davit.registry.network.AllocationRepairController;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,6 +55,13 @@ public final class DavitServer implements AutoCloseable {
         }
         ServerLease among = lease;
         unused = registry().freeUnused(() -> among == null || among.isFirst());
+    }
+
+    /** Publishes a relay as the endpoint of the {@code kubernetes} Service, if this is a single server on loopback. Internal API. */
+    public void advertiseRelay(InetSocketAddress relay) {
+        if (lease == null && options.advertised().isEmpty()) {
+            KubernetesEndpoints.publish(registry(), List.of(new Address(relay.getHostString(), relay.getPort())));
+        }
     }
 
     public int port() {

@@ -96,6 +96,7 @@ public final class AgentFlags {
         }
         EvictionThresholds thresholds = thresholds();
         NodeSetup.check(endpoint.socket());
+        NodeSetup.checkOwnership(directory(data), endpoint.socket());
         String own = address(advertised);
         return new NodeSettings(
                 checked(name != null ? name : HostInfo.name()),

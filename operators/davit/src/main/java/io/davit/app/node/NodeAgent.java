@@ -11,10 +11,12 @@ import io.davit.pki.Kubeconfig;
 import io.davit.pki.Pem;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,14 +30,18 @@ public final class NodeAgent {
     private final NodeSettings settings;
     private final NodeIdentity identity;
     private final Runnable ready;
+    private final Consumer<InetSocketAddress> relayed;
 
     /**
      * @param ready called whenever the node becomes ready
+     * @param relayed receives the address at which pods reach an API server that listens on loopback
      */
-    public NodeAgent(NodeSettings settings, NodeIdentity identity, Runnable ready) {
+    public NodeAgent(
+            NodeSettings settings, NodeIdentity identity, Runnable ready, Consumer<InetSocketAddress> relayed) {
         this.settings = settings;
         this.identity = identity;
         this.ready = ready;
+        this.relayed = relayed;
     }
 
     /** Runs until the thread is interrupted, waiting whenever the API server or the runtime is unavailable. */
@@ -74,7 +80,7 @@ public final class NodeAgent {
         while (true) {
             try {
                 return ControlPlane.start(
-                        config, List.of(new ContainerNode(settings, List.of(access.authority()), ready)));
+                        config, List.of(new ContainerNode(settings, List.of(access.authority()), ready, relayed)));
             } catch (RuntimeException e) {
                 if (!told.equals(e.toString()) && !Thread.currentThread().isInterrupted()) {
                     told = e.toString();

@@ -124,7 +124,7 @@ public final class NodeCommand implements Runnable {
         URI url = server == null ? null : url(server);
         JoinToken parsed = token == null ? null : JoinToken.parse(token);
         NodeSettings settings = flags.read(data, "", false);
-        try (Closeable _ = NodeSetup.lock(settings.directory())) {
+        try (Closeable _ = NodeSetup.lock(settings.directory(), settings.socket())) {
             NodeIdentity identity = new NodeIdentity(settings.directory(), settings.name());
             Kubeconfig own = url != null && parsed != null
                     ? joinCluster(identity, parsed.access(url))
@@ -132,7 +132,8 @@ public final class NodeCommand implements Runnable {
                             .orElseThrow(() -> new CommandException(
                                     "node " + settings.name() + " has no valid certificate in " + settings.directory()
                                             + ": specify --server and --token, as printed by ./davit node token"));
-            new NodeAgent(settings, identity, () -> sayReady(spec.commandLine().getOut(), settings)).run(own);
+            new NodeAgent(settings, identity, () -> sayReady(spec.commandLine().getOut(), settings), relay -> {})
+                    .run(own);
         }
     }
 
@@ -144,13 +145,15 @@ public final class NodeCommand implements Runnable {
             @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data,
             @Mixin RuntimeEndpoint endpoint,
             @Option(names = "--delete-volumes", description = "Also deletes the data of PersistentVolumes.")
-                    boolean volumes) {
+                    boolean volumes,
+            @Option(names = "--force", description = "Also removes pods whose data directory no longer exists.")
+                    boolean force) {
         Logging.verbosity(0);
         Path directory = AgentFlags.directory(data);
-        if (!Files.isDirectory(directory)) {
+        if (!force && !Files.isDirectory(directory)) {
             throw new CommandException("no node has run in " + data + ": specify its data directory with --data");
         }
-        int pods = NodeSetup.reset(directory, endpoint.socket(), volumes);
+        int pods = NodeSetup.reset(directory, endpoint.socket(), volumes, force);
         say(
                 spec.commandLine().getOut(),
                 "Removed %d %s and the node's network".formatted(pods, pods == 1 ? "pod" : "pods"));

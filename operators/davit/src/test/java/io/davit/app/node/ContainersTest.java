@@ -184,6 +184,8 @@ class ContainersTest {
                 pid=$(pgrep -f '^sleep 1000000$'); account=/proc/$pid/root/var/run/secrets/kubernetes.io/serviceaccount
                 nsenter -t $pid -n curl -s --cacert $account/ca.crt -H "Authorization: Bearer $(cat $account/token)" https://%s/api/v1/secrets""".formatted(address)).ok();
         assertThat(answer).contains("system:serviceaccount:default:default").contains("cannot list");
+        assertThat(field("endpointslice/kubernetes", "{.endpoints[*].addresses[*]}"))
+                .isEqualTo("10.244.0.1");
     }
 
     @Test
@@ -192,6 +194,10 @@ class ContainersTest {
                         machine.kubectl("get --raw /apis/metrics.k8s.io/v1beta1/namespaces/default/pods/client"))
                 .containsPattern("\"memory\": ?\"[1-9]"));
         assertThat(machine.kubectl("top nodes --no-headers")).startsWith("one");
+        assertThat(machine.kubectl("get --raw /api/v1/nodes/one/proxy/metrics/resource"))
+                .containsPattern("\nnode_cpu_usage_seconds_total \\S+ \\d{13}\n")
+                .contains(
+                        "container_cpu_usage_seconds_total{container=\"main\",namespace=\"default\",pod=\"client\"} ");
     }
 
     @Test

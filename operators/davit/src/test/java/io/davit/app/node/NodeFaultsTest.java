@@ -107,7 +107,7 @@ class NodeFaultsTest {
                             machine.kubectl(
                                     "get pod victim -o 'jsonpath={.status.reason}: {.status.message} {.status.containerStatuses[0].state.*.exitCode}'"))
                     .startsWith("Evicted: The node was low on resource: memory.")
-                    .endsWith("137"));
+                    .endsWith(" 0"));
             machine.kubectl("wait --for=condition=MemoryPressure node/one --timeout=60s");
         }
     }

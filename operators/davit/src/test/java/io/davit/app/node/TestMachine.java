@@ -124,7 +124,17 @@ final class TestMachine implements AutoCloseable {
                 .as("running as root on Linux")
                 .isTrue();
         for (String program : List.of(
-                "containerd", "ctr", "runc", "nft", "iptables", "ip", "kubectl", "curl", "unshare", "nsenter")) {
+                "containerd",
+                "ctr",
+                "runc",
+                "nft",
+                "iptables",
+                "ip",
+                "conntrack",
+                "kubectl",
+                "curl",
+                "unshare",
+                "nsenter")) {
             assertThat(ProcessRunner.find(program)).as(program + " on the PATH").isPresent();
         }
         assertThat(Path.of("/usr/lib/cni/ptp")).as("the CNI plugins").exists();
@@ -258,7 +268,7 @@ final class TestMachine implements AutoCloseable {
         return sh("""
                 ctr -a containerd.sock -n k8s.io containers list -q
                 grep -F "$PWD/.davit" /proc/self/mountinfo
-                ls .davit/node/pods /run/netns 2>/dev/null | grep -v ':$\\|^$'
+                ls .davit/node/pods /run/netns /var/log/pods /var/log/containers 2>/dev/null | grep -v ':$\\|^$'
                 ls .davit/node/cni/davit 2>/dev/null | grep '^10'
                 ip -o link | grep ': veth'
                 ps -e -o comm= | grep -x 'sleep\\|httpd'

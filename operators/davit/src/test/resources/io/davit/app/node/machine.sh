@@ -11,6 +11,7 @@ dir=$1
 echo "$2" >/proc/sys/kernel/hostname
 mount -t tmpfs tmpfs /run
 mount -t tmpfs tmpfs /var/lib
+mount -t tmpfs tmpfs /var/log
 mount --make-rshared /
 ip link set lo up
 

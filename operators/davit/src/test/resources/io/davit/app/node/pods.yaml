@@ -130,7 +130,7 @@ kind: Pod
 metadata: {name: failing}
 spec:
   restartPolicy: Never
-  imagePullSecrets: [{name: registry}]
+  imagePullSecrets: [{name: absent}, {name: revoked}, {name: registry}]
   initContainers:
     - {name: link, image: "busybox:1", command: [ln, -s, ../.., /work/link], volumeMounts: [{name: work, mountPath: /work}]}
   containers:
@@ -157,3 +157,10 @@ spec:
     spec:
       restartPolicy: Never
       containers: [{name: c, image: "busybox:1", command: ["false"]}]
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: revoked}
+type: kubernetes.io/dockerconfigjson
+stringData:
+  .dockerconfigjson: '{"auths": {"docker.io": {"username": "jane", "password": "old"}}}'

@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,15 +43,22 @@ public final class ContainerNode implements Controller {
     private final NodeSettings settings;
     private final List<X509Certificate> authorities;
     private final Runnable ready;
+    private final Consumer<InetSocketAddress> relayed;
 
     /**
      * @param authorities the CAs that sign the API server's client certificate
      * @param ready called whenever the node becomes ready
+     * @param relayed receives the address at which pods reach an API server that listens on loopback
      */
-    public ContainerNode(NodeSettings settings, List<X509Certificate> authorities, Runnable ready) {
+    public ContainerNode(
+            NodeSettings settings,
+            List<X509Certificate> authorities,
+            Runnable ready,
+            Consumer<InetSocketAddress> relayed) {
         this.settings = settings;
         this.authorities = authorities;
         this.ready = ready;
+        this.relayed = relayed;
     }
 
     @Override
@@ -62,9 +71,8 @@ public final class ContainerNode implements Controller {
         Work work = new Work(cluster);
         cluster.enqueue(STATUS);
         cluster.enqueue(NodeNetwork.KEY);
-        return key -> key.equals(STATUS)
-                ? work.heartbeat()
-                : key.equals(NodeNetwork.KEY) ? work.network.reconcile() : work.pods.reconcile(key);
+        cluster.enqueue(PodEvictor.KEY);
+        return work::reconcile;
     }
 
     private final class Work implements ClusterView {
@@ -75,6 +83,7 @@ public final class ContainerNode implements Controller {
         private final CriRuntime runtime;
         private final Cache<Node> nodes;
         private final NodePods pods;
+        private final PodEvictor evictor;
         private final PressureMonitor pressure = new PressureMonitor(settings);
         private final NodeStatusReporter report;
         private final Optional<StaticPods> staticPods;
@@ -85,15 +94,22 @@ public final class ContainerNode implements Controller {
             this.cluster = cluster;
             CriClient cri = new CriClient(settings.socket());
             cluster.onStop(cri);
-            this.network = new NodeNetwork(cluster, settings, cri);
+            this.network = new NodeNetwork(cluster, settings, cri, relayed);
             cluster.onStop(network);
             this.node = new NodeContext(
-                    cluster, settings, cri, network, NodeStatusReporter.allocatable(settings), cgroupParent(cri));
+                    cluster,
+                    settings,
+                    cri,
+                    network,
+                    NodeStatusReporter.allocatable(settings),
+                    cgroupParent(cri),
+                    RuntimeOwnership.labels(settings.directory()));
             this.runtime = new CriRuntime(node);
             cluster.onStop(runtime);
             this.nodes = cluster.watch(
                     Node.class, each -> each.getMetadata().getName().equals(settings.name()) ? STATUS : null);
             this.pods = new NodePods(node, runtime, nodes);
+            this.evictor = new PodEvictor(node, runtime, pods, pressure, runtime.access(this)::usage);
             KubeletServer server = KubeletServer.start(
                     new KubeletApi(this, runtime.access(this), settings.name()), authorities, settings.listening());
             cluster.onStop(server);
@@ -102,12 +118,21 @@ public final class ContainerNode implements Controller {
             cluster.cache(PersistentVolume.class).onChange(change -> reclaim(change.object()));
         }
 
-        Result heartbeat() throws IOException {
+        Result reconcile(Key key) throws IOException {
+            if (key.equals(STATUS)) {
+                return heartbeat();
+            }
+            if (key.equals(PodEvictor.KEY)) {
+                return evictor.reconcile();
+            }
+            return key.equals(NodeNetwork.KEY) ? network.reconcile() : pods.reconcile(key);
+        }
+
+        private Result heartbeat() throws IOException {
             if (!begun) {
                 begun = true;
                 runtime.begin();
             }
-            Optional<PressureMonitor.Crossed> crossed = pressure.measure(cluster.now());
             Optional<Node> own = nodes.get(new Key(null, settings.name()));
             Optional<String> problem = report.report(own, cluster.now());
             if (problem.isEmpty() && unready > 0) {
@@ -117,7 +142,6 @@ public final class ContainerNode implements Controller {
             if (unready == QUICK_TRIES) {
                 LOG.warn("Node {} is not ready: {}", settings.name(), problem.orElse(""));
             }
-            crossed.ifPresent(each -> pods.evict(each, runtime.access(this).usage()));
             if (staticPods.isPresent() && own.isPresent()) {
                 staticPods.get().sync(own.get(), pods.all());
             }

@@ -1,35 +1,46 @@
 package io.davit.containers;
 
+import io.davit.containers.cri.CriClient.Owner;
 import io.davit.containers.pods.CriRuntime;
 import io.davit.containers.pods.NodeContext;
+import io.davit.containers.pods.PodResizer;
+import io.davit.containers.pods.SecurityContextMapper;
 import io.davit.network.state.IpAddresses;
 import io.davit.node.PodSynchronizer;
-import io.davit.node.access.ResourceUsage;
+import io.davit.node.admission.AllocatedResources;
 import io.davit.node.admission.PodAdmitter;
 import io.davit.node.admission.Rejection;
 import io.davit.node.eviction.CriticalPodPreemption;
 import io.davit.node.eviction.CriticalPods;
 import io.davit.node.eviction.TerminationReason;
+import io.davit.operator.Events;
 import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Controller.Result;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Manages the node's pods: admits them, evicts them, and cleans up deleted ones. */
+/** Manages the node's pods: admits them, terminates them, and cleans up deleted ones. */
 final class NodePods {
 
     private static final Duration MAKING_ROOM = Duration.ofMillis(500);
+    private static final Duration RESIZE_RETRY = Duration.ofSeconds(10);
+
+    /** How long an evicted pod that does not stop can delay the next eviction. */
+    private static final Duration EVICTION_TIMEOUT = Duration.ofMinutes(1);
+
     private static final TerminationReason DEADLINE = new TerminationReason(
             "DeadlineExceeded", "Pod was active on the node longer than the specified deadline", "");
 
@@ -37,18 +48,23 @@ final class NodePods {
     private final CriRuntime runtime;
     private final Cache<Pod> pods;
     private final PodAdmitter podAdmitter;
+    private final PodResizer resizer;
     private final PodSynchronizer podSynchronizer;
 
     /**
-     * Pods to terminate, by UID. Each is terminated in its own reconciliation, so that nothing restarts it
+     * Pods to terminate. Each is terminated in its own reconciliation, so that nothing restarts it
      * concurrently.
      */
-    private final Map<String, TerminationReason> ending = new ConcurrentHashMap<>();
+    private final Map<Owner, Termination> ending = new ConcurrentHashMap<>();
+
+    /** @param deadline when the containers are killed */
+    private record Termination(TerminationReason why, Instant deadline) {}
 
     NodePods(NodeContext node, CriRuntime runtime, Cache<Node> nodes) {
         this.node = node;
         this.runtime = runtime;
         this.pods = node.cluster().watch(Pod.class, pod -> isHere(pod) ? Key.of(pod) : null);
+        this.resizer = new PodResizer(node, runtime);
         this.podAdmitter = new PodAdmitter(pods, nodes);
         this.podSynchronizer = PodSynchronizer.ofNode(node.cluster(), runtime);
     }
@@ -63,44 +79,67 @@ final class NodePods {
 
     Result reconcile(Key key) throws IOException {
         Pod pod = get(key).orElse(null);
-        runtime.removeOthers(key, pod == null ? "" : pod.getMetadata().getUid());
+        String uid = pod == null ? "" : pod.getMetadata().getUid();
+        runtime.removeOthers(key, uid);
+        ending.keySet()
+                .removeIf(owner -> owner.pod().equals(key) && !owner.uid().equals(uid));
         if (pod == null) {
             return Result.done();
         }
         String address = node.settings().address();
         if (IpAddresses.hasEnded(pod)) {
             runtime.finish(pod);
-            return podSynchronizer.attend(pod, address);
+            ending.remove(Owner.of(pod));
+            return podSynchronizer.attend(pod, address, UnaryOperator.identity());
         }
         Optional<Duration> left = timeLeft(pod);
-        TerminationReason reason = left.filter(time -> !time.isPositive()).isPresent()
-                ? DEADLINE
-                : ending.get(pod.getMetadata().getUid());
-        if (reason != null) {
-            runtime.finish(pod);
-            podSynchronizer.end(pod, address, reason);
-            return Result.done();
+        if (left.filter(time -> !time.isPositive()).isPresent()) {
+            terminate(pod, DEADLINE);
+        }
+        Termination termination = ending.get(Owner.of(pod));
+        if (termination != null) {
+            Instant deadline = Optional.ofNullable(pod.getMetadata().getDeletionTimestamp())
+                    .map(Instant::parse)
+                    .filter(termination.deadline()::isAfter)
+                    .orElse(termination.deadline());
+            return podSynchronizer.end(pod, address, termination.why(), deadline);
+        }
+        Optional<Rejection> forbidden = forbiddenSysctl(pod);
+        if (forbidden.isPresent()) {
+            return podSynchronizer.reject(pod, forbidden.get());
         }
         Optional<Rejection> rejection = podAdmitter.check(pod);
         if (rejection.isPresent()) {
             return makeRoom(pod) ? Result.requeueAfter(MAKING_ROOM) : podSynchronizer.reject(pod, rejection.get());
         }
-        Result next;
+        Optional<Duration> retry = PodResizer.isUnfinished(pod) ? Optional.of(RESIZE_RETRY) : Optional.empty();
+        return new Result(Stream.of(sync(pod).after(), left, retry)
+                .flatMap(Optional::stream)
+                .min(Comparator.naturalOrder()));
+    }
+
+    private Result sync(Pod pod) {
+        if (pod.getStatus().getStartTime() == null) {
+            UnsupportedFeatures.warning(pod)
+                    .ifPresent(
+                            message -> podSynchronizer.record(pod, Events.Type.WARNING, "UnsupportedFeature", message));
+        }
+        Optional<Rejection> pending = podAdmitter.resize(pod);
+        Pod granted = pending.isPresent() ? AllocatedResources.applyTo(pod) : pod;
         try {
-            next = podSynchronizer.attend(pod, address);
+            return podSynchronizer.attend(granted, node.settings().address(), status -> {
+                PodStatus next = ContainerStatusDetails.addTo(status, pod);
+                resizer.resize(granted, next, pending);
+                return next;
+            });
         } finally {
             runtime.recordStarts(pod);
         }
-        return new Result(Stream.concat(next.after().stream(), left.stream()).min(Comparator.naturalOrder()));
     }
 
-    /** Evicts one pod, unless an eviction is still in progress. */
-    void evict(PressureMonitor.Crossed crossed, ResourceUsage usage) {
-        if (!isEnding()) {
-            crossed.shortage()
-                    .victim(running(), usage)
-                    .ifPresent(victim -> end(victim, crossed.shortage().end(victim, usage, crossed.available())));
-        }
+    private static Optional<Rejection> forbiddenSysctl(Pod pod) {
+        return SecurityContextMapper.forbiddenSysctl(pod.getSpec())
+                .map(name -> new Rejection("SysctlForbidden", "forbidden sysctl: \"" + name + "\" not allowlisted"));
     }
 
     private boolean makeRoom(Pod refused) {
@@ -108,27 +147,37 @@ final class NodePods {
         if (!CriticalPods.is(refused) || missing.isEmpty()) {
             return false;
         }
-        if (!isEnding()) {
+        if (ending.isEmpty()) {
             CriticalPodPreemption.victims(refused, missing, running())
-                    .forEach(victim -> end(victim, CriticalPodPreemption.end()));
+                    .forEach(victim -> terminate(victim, CriticalPodPreemption.end()));
         }
         return !ending.isEmpty();
     }
 
-    private boolean isEnding() {
-        ending.keySet()
-                .retainAll(running().stream()
-                        .map(pod -> pod.getMetadata().getUid())
-                        .collect(Collectors.toSet()));
-        return !ending.isEmpty();
+    /** Returns whether the resources of an evicted pod are still to be freed. */
+    boolean isEvicting() {
+        Instant overdue = node.cluster().now().minus(EVICTION_TIMEOUT);
+        return ending.values().stream()
+                .anyMatch(each -> TerminationReason.isEviction(each.why().reason())
+                        && each.deadline().isAfter(overdue));
     }
 
-    private void end(Pod pod, TerminationReason why) {
-        ending.put(pod.getMetadata().getUid(), why);
-        node.cluster().enqueue(Key.of(pod));
+    /** Starts terminating a pod with its grace period, which an eviction shortens to one second. */
+    synchronized void terminate(Pod pod, TerminationReason why) {
+        long grace = TerminationReason.isEviction(why.reason())
+                ? 1
+                : Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L);
+        Instant deadline = node.cluster().now().plusSeconds(Math.min(grace, Integer.MAX_VALUE));
+        Termination before = ending.get(Owner.of(pod));
+        if (before == null || deadline.isBefore(before.deadline())) {
+            ending.put(Owner.of(pod), new Termination(why, deadline));
+            podSynchronizer.record(
+                    pod, why.equals(DEADLINE) ? Events.Type.NORMAL : Events.Type.WARNING, why.reason(), why.message());
+            node.cluster().enqueue(Key.of(pod));
+        }
     }
 
-    private List<Pod> running() {
+    List<Pod> running() {
         return all().stream()
                 .filter(pod -> pod.getStatus().getStartTime() != null && !IpAddresses.hasEnded(pod))
                 .toList();

@@ -2,6 +2,7 @@ package io.davit.containers;
 
 import io.davit.containers.cri.CriClient;
 import io.davit.containers.cri.CriClient.Owner;
+import io.davit.containers.cri.CriClient.SandboxItem;
 import io.davit.containers.cri.CriException;
 import io.davit.containers.linux.HostInfo;
 import io.davit.containers.linux.Mounts;
@@ -71,22 +72,67 @@ public final class NodeSetup {
     }
 
     /**
-     * Creates the node's directory, readable only by root, and locks it until the result is closed.
+     * Checks that the runtime has no pods of another data directory, which this node would remove.
      *
-     * @throws NodeException if another agent is using the directory
+     * @throws NodeException with the remedy if it has
      */
-    public static Closeable lock(Path directory) {
+    public static void checkOwnership(Path directory, Path socket) {
+        try (CriClient cri = new CriClient(socket)) {
+            List<SandboxItem> sandboxes = cri.sandboxes("");
+            rejectOtherOwner(directory, sandboxes);
+            if (RuntimeOwnership.hasForeign(directory, sandboxes)) {
+                throw new NodeException(
+                        "this machine has the pods of another data directory: specify it with --data, or remove them with davit node reset --force");
+            }
+        }
+    }
+
+    private static void rejectOtherOwner(Path directory, List<SandboxItem> sandboxes) {
+        RuntimeOwnership.otherOwner(directory, sandboxes).ifPresent(other -> {
+            throw new NodeException(
+                    "this machine has the pods of another data directory: use --data %s, or remove them with davit node reset --data %s"
+                            .formatted(other, other));
+        });
+    }
+
+    /**
+     * Creates the node's directory, readable only by root, and locks it and the runtime until the result is closed.
+     *
+     * @throws NodeException if another agent is using either
+     */
+    public static Closeable lock(Path directory, Path socket) throws IOException {
         try {
             Files.setAttribute(Files.createDirectories(directory), "unix:mode", 0700);
-            FileChannel file =
-                    FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw NodeException.of("cannot use the node's directory", e);
+        }
+        Closeable own = lockFile(directory.resolve("lock"), "in " + directory);
+        try {
+            Closeable runtime = lockRuntime(socket);
+            return () -> {
+                runtime.close();
+                own.close();
+            };
+        } catch (IOException | NodeException e) {
+            own.close();
+            throw e;
+        }
+    }
+
+    private static Closeable lockRuntime(Path socket) throws IOException {
+        return lockFile(Path.of(socket.toRealPath() + ".davit.lock"), "with the runtime at " + socket);
+    }
+
+    private static Closeable lockFile(Path path, String where) {
+        try {
+            FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (file.tryLock() == null) {
                 file.close();
-                throw new NodeException("a node agent is running in " + directory + ": stop it first");
+                throw new NodeException("a node agent is running " + where + ": stop it first");
             }
             return file;
         } catch (IOException e) {
-            throw NodeException.of("cannot use the node's directory", e);
+            throw NodeException.of("cannot lock the node", e);
         }
     }
 
@@ -94,13 +140,18 @@ public final class NodeSetup {
      * Removes all pods, mounts, packet filter rules, routes and node files. Images are kept.
      *
      * @param volumes whether to delete the data of PersistentVolumes too
+     * @param force whether to remove pods whose data directory is missing too
      * @return the number of pods removed
      */
-    public static int reset(Path directory, Path socket, boolean volumes) {
+    public static int reset(Path directory, Path socket, boolean volumes, boolean force) {
         check(socket);
+        if (!force) {
+            checkOwnership(directory, socket);
+        }
         NodeDirectory files = new NodeDirectory(directory);
-        try (Closeable _ = lock(directory);
+        try (Closeable _ = Files.exists(directory) ? lock(directory, socket) : lockRuntime(socket);
                 CriClient cri = new CriClient(socket)) {
+            rejectOtherOwner(directory, cri.sandboxes(""));
             Set<Owner> owners = new HashSet<>(files.owners());
             cri.sandboxes("").forEach(sandbox -> owners.add(sandbox.owner()));
             removeAll(cri, files, owners);

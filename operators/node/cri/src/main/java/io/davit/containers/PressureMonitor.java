@@ -4,13 +4,14 @@ import io.davit.containers.linux.HostInfo;
 import io.davit.containers.settings.EvictionThresholds;
 import io.davit.containers.settings.NodeSettings;
 import io.davit.model.quantity.Quantity;
+import io.davit.node.eviction.EphemeralStorage;
 import io.davit.node.eviction.ResourcePressure;
 import java.io.File;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Measures memory and disk against the eviction thresholds.
@@ -26,20 +27,20 @@ final class PressureMonitor {
     record Crossed(ResourcePressure shortage, String available) {}
 
     private final NodeSettings settings;
-    private final Map<String, Instant> last = new HashMap<>();
+    private final Map<String, Instant> last = new ConcurrentHashMap<>();
 
     PressureMonitor(NodeSettings settings) {
         this.settings = settings;
     }
 
-    /** Returns the crossed threshold, if any. Memory takes precedence over disk. */
-    Optional<Crossed> measure(Instant now) {
+    Optional<Crossed> memory(Instant now) {
+        return measure(EvictionThresholds.MEMORY, "memory", HostInfo.availableMemory(), HostInfo.memory(), now);
+    }
+
+    Optional<Crossed> disk(Instant now) {
         File disk = settings.directory().toFile();
-        Optional<Crossed> memory =
-                measure(EvictionThresholds.MEMORY, "memory", HostInfo.availableMemory(), HostInfo.memory(), now);
-        Optional<Crossed> storage =
-                measure(EvictionThresholds.DISK, "ephemeral-storage", disk.getUsableSpace(), disk.getTotalSpace(), now);
-        return memory.or(() -> storage);
+        return measure(
+                EvictionThresholds.DISK, EphemeralStorage.RESOURCE, disk.getUsableSpace(), disk.getTotalSpace(), now);
     }
 
     boolean has(String signal, Instant now) {

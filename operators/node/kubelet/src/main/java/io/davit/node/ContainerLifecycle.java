@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminatedBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -36,6 +37,8 @@ final class ContainerLifecycle {
     private static final String PULL_FAILED = "ErrImagePull";
     private static final String BAD_NAME = "InvalidImageName";
     private static final String FAILED = "Failed";
+    private static final String NEVER_PULL = "ErrImageNeverPull";
+    private static final int KILLED = 137;
 
     private final Pod pod;
     private final ContainerRuntime runtime;
@@ -118,7 +121,7 @@ final class ContainerLifecycle {
         }
     }
 
-    /** Stops a running container of a deleted pod. */
+    /** Stops a running container of a terminating pod. Its readiness is still reported, for connection draining. */
     ContainerStatus stop(Container container, ContainerStatus status, Instant asked, Instant deadline) {
         if (status.getState().getRunning() == null) {
             return status;
@@ -127,9 +130,29 @@ final class ContainerLifecycle {
         Ended end = runtime.stop(pod, container, asked, deadline);
         if (end.at().isAfter(now)) {
             podSyncResult.requeueAt(end.at());
-            return status;
+            return runtime.inspect(pod, container, status, now) instanceof Running running
+                    ? new ContainerStatusBuilder(status)
+                            .withReady(running.ready())
+                            .build()
+                    : status;
         }
         return ended(status, end);
+    }
+
+    /** Returns the final status of a container that was waiting when its pod terminated. */
+    static ContainerStatus abandoned(ContainerStatus status) {
+        if (status.getState().getWaiting() == null) {
+            return status;
+        }
+        ContainerStateTerminated last = end(status)
+                .orElseGet(() -> new ContainerStateTerminatedBuilder()
+                        .withExitCode(KILLED)
+                        .withReason("ContainerStatusUnknown")
+                        .withMessage("The container could not be located when the pod was terminated")
+                        .build());
+        return new ContainerStatusBuilder(status)
+                .withState(new ContainerStateBuilder().withTerminated(last).build())
+                .build();
     }
 
     private ContainerStatus start(
@@ -209,8 +232,12 @@ final class ContainerLifecycle {
                     FAILED, "Failed to pull image \"%s\": %s".formatted(container.getImage(), startFailed.message())));
         } else if (startFailed.reason().equals(BAD_NAME)) {
             podSyncResult.addEvent(PodEvent.warning("InspectFailed", startFailed.message()));
+        } else if (startFailed.reason().equals(NEVER_PULL)) {
+            podSyncResult.addEvent(PodEvent.warning(NEVER_PULL, startFailed.message()));
         }
-        boolean named = pull || startFailed.reason().equals(BAD_NAME);
+        boolean named = pull
+                || startFailed.reason().equals(NEVER_PULL)
+                || startFailed.reason().equals(BAD_NAME);
         podSyncResult.addEvent(
                 PodEvent.warning(FAILED, "Error: " + (named ? startFailed.reason() : startFailed.message())));
         return new ContainerStatusBuilder(status)

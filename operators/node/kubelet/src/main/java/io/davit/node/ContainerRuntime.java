@@ -56,6 +56,9 @@ public interface ContainerRuntime {
      */
     Ended stop(Pod pod, Container container, Instant asked, Instant deadline);
 
+    /** Starts the {@code preStop} hook of a sidecar that must wait for other containers before it is stopped. */
+    default void preStop(Pod pod, Container container, Instant deadline) {}
+
     /** The state of a pod's volumes and sandbox. */
     sealed interface Sandbox {}
 

@@ -1,5 +1,6 @@
 package io.davit.node;
 
+import io.davit.node.access.PodContainers;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -56,6 +57,9 @@ final class PodConditions {
         boolean hasSandbox = !PodLifecycle.isFinal(status.getPhase()) && status.getPodIP() != null;
         all.add(conditions.of(SANDBOX, hasSandbox ? Optional.empty() : Optional.of(new Lack("", null))));
         all.add(conditions.of(INITIALIZED, initialized ? Optional.empty() : Optional.of(uninitialized(pod, status))));
+        if (status.getPhase().equals("Succeeded")) {
+            all.getLast().setReason("PodCompleted");
+        }
         all.add(conditions.of(READY, containers.or(() -> gatesLack(pod, status))));
         all.add(conditions.of(CONTAINERS_READY, containers));
         all.add(conditions.of(SCHEDULED, Optional.empty()));
@@ -104,15 +108,14 @@ final class PodConditions {
         if (status.getPhase().equals("Failed")) {
             return Optional.of(new Lack("PodFailed", null));
         }
-        Set<String> sidecars = pod.getSpec().getInitContainers().stream()
-                .filter(PodLifecycle::isSidecar)
-                .map(Container::getName)
-                .collect(Collectors.toSet());
-        List<String> unready = Stream.concat(
-                        status.getInitContainerStatuses().stream().filter(each -> sidecars.contains(each.getName())),
-                        status.getContainerStatuses().stream())
-                .filter(each -> !Boolean.TRUE.equals(each.getReady()))
+        Set<String> ready = Stream.concat(
+                        status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                .filter(each -> Boolean.TRUE.equals(each.getReady()))
                 .map(ContainerStatus::getName)
+                .collect(Collectors.toSet());
+        List<String> unready = PodContainers.longRunning(pod)
+                .map(Container::getName)
+                .filter(name -> !ready.contains(name))
                 .toList();
         return unready.isEmpty()
                 ? Optional.empty()

@@ -6,6 +6,7 @@ import io.davit.node.eviction.TerminationReason;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.HostIP;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -85,7 +86,11 @@ final class PodLifecycle {
         }
         if (deleted) {
             PodLifecycle life = new PodLifecycle(pod, addresses, runtime, references, now);
-            PodStatus status = life.end(reported);
+            Instant deadline = Instant.parse(pod.getMetadata().getDeletionTimestamp());
+            long grace = Objects.requireNonNullElse(pod.getMetadata().getDeletionGracePeriodSeconds(), 0L);
+            PodStatus status = reported.getContainerStatuses().isEmpty()
+                    ? reported
+                    : life.terminate(reported, deadline.minusSeconds(grace), deadline);
             return life.outcome(status, statuses(status).noneMatch(PodLifecycle::isRunning));
         }
         List<PodEvent> lacks = new ArrayList<>();
@@ -111,31 +116,31 @@ final class PodLifecycle {
         return new Outcome(status, podSyncResult.news(), podSyncResult.next(), over);
     }
 
-    /** Terminates a pod immediately, on the node's initiative. */
+    /**
+     * Terminates a pod on the node's initiative. It fails once its containers have exited, or were killed at the
+     * deadline.
+     */
     static Outcome end(
             Pod pod,
             Addresses addresses,
             ContainerRuntime runtime,
             RequiredReferences references,
             Instant now,
-            TerminationReason why) {
+            TerminationReason why,
+            Instant deadline) {
         PodLifecycle life = new PodLifecycle(pod, addresses, runtime, references, now);
         PodStatus reported = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
-        life.podSyncResult.addEvent(PodEvent.warning(why.reason(), why.message()));
-        PodStatus status = new PodStatusBuilder(reported)
-                .withPhase("Failed")
-                .withReason(why.reason())
-                .withMessage(why.message())
-                .withStartTime(Objects.requireNonNullElse(reported.getStartTime(), ContainerLifecycle.text(now)))
-                .withInitContainerStatuses(
-                        life.stop(life.spec.getInitContainers(), reported.getInitContainerStatuses(), now, now))
-                .withContainerStatuses(life.stop(life.spec.getContainers(), reported.getContainerStatuses(), now, now))
-                .build();
-        status.setConditions(
-                why.disruption().isEmpty()
-                        ? PodConditions.of(pod, status, true, now)
-                        : PodConditions.disrupted(pod, status, why.disruption(), now));
-        return new Outcome(status, life.podSyncResult.news(), Optional.empty(), false);
+        PodStatus status = life.terminate(reported, now, deadline);
+        if (isFinal(status.getPhase())) {
+            status.setPhase("Failed");
+            status.setReason(why.reason());
+            status.setMessage(why.message());
+            status.setConditions(
+                    why.disruption().isEmpty()
+                            ? PodConditions.of(pod, status, wasInitialized(reported), now)
+                            : PodConditions.disrupted(pod, status, why.disruption(), now));
+        }
+        return life.outcome(status, false);
     }
 
     /**
@@ -148,7 +153,7 @@ final class PodLifecycle {
         if (reported.getPodIP() != null) {
             PodStatus status = new PodStatusBuilder(reported)
                     .withInitContainerStatuses(observe(spec.getInitContainers(), reported.getInitContainerStatuses()))
-                    .withContainerStatuses(observe(spec.getContainers(), reported.getContainerStatuses()))
+                    .withContainerStatuses(byName(observe(spec.getContainers(), reported.getContainerStatuses())))
                     .build();
             status.setConditions(PodConditions.of(pod, status, !"Pending".equals(status.getPhase()), now));
             return status;
@@ -163,10 +168,10 @@ final class PodLifecycle {
                 .withHostIP(addresses.node())
                 .withHostIPs(new HostIP(addresses.node()))
                 .withInitContainerStatuses(first)
-                .withContainerStatuses(spec.getContainers().stream()
+                .withContainerStatuses(byName(spec.getContainers().stream()
                         .map(container ->
                                 ContainerLifecycle.waiting(container, first.isEmpty() ? CREATING : INITIALIZING))
-                        .toList())
+                        .toList()))
                 .build();
         status.setConditions(PodConditions.of(pod, status, first.isEmpty(), now));
         return status;
@@ -177,8 +182,9 @@ final class PodLifecycle {
                 .anyMatch(status -> !hasNeverRun(status)
                         && (spec.getRestartPolicy().equals(NEVER) || runtime.isInSandbox(pod, status)));
         boolean complete = isComplete(reported.getContainerStatuses());
-        List<ContainerStatus> first =
-                complete ? reported.getInitContainerStatuses() : initialize(reported.getInitContainerStatuses(), begun);
+        List<ContainerStatus> first = complete || hasFailedInit(reported.getInitContainerStatuses())
+                ? reported.getInitContainerStatuses()
+                : initialize(reported.getInitContainerStatuses(), begun);
         boolean initialized = begun || complete || isInitialized(first);
         List<ContainerStatus> main = new ArrayList<>();
         for (Container container : spec.getContainers()) {
@@ -190,10 +196,11 @@ final class PodLifecycle {
                             ? containers.advance(container, status, spec.getRestartPolicy())
                             : observe(container, status));
         }
-        if (isComplete(main)) {
-            Instant asked = lastEnd(main);
+        if (isComplete(main) || hasFailedInit(first)) {
+            Instant asked = lastEnd(isComplete(main) ? main : failedInit(first).toList());
             first = stopInReverse(
                     first,
+                    false,
                     asked,
                     asked.plusSeconds(Objects.requireNonNullElse(spec.getTerminationGracePeriodSeconds(), 0L)));
         }
@@ -216,7 +223,7 @@ final class PodLifecycle {
                 .withPodIP(addresses.pod())
                 .withPodIPs(new PodIP(addresses.pod()))
                 .withInitContainerStatuses(first)
-                .withContainerStatuses(main)
+                .withContainerStatuses(byName(main))
                 .withEphemeralContainerStatuses(debugging)
                 .build();
         status.setConditions(PodConditions.of(pod, status, initialized, now));
@@ -272,7 +279,10 @@ final class PodLifecycle {
             status = mayBegin || begun
                     ? containers.advance(container, status, restarts(container))
                     : observe(container, status);
-            statuses.add(status);
+            statuses.add(
+                    !isSidecar(container) && isDone(container, status)
+                            ? new ContainerStatusBuilder(status).withReady(true).build()
+                            : status);
             mayBegin &= isDone(container, status);
         }
         return statuses;
@@ -307,9 +317,7 @@ final class PodLifecycle {
 
     private String phase(List<ContainerStatus> first, boolean initialized, List<ContainerStatus> main) {
         if (!initialized) {
-            boolean failed = spec.getRestartPolicy().equals(NEVER)
-                    && first.stream().anyMatch(status -> exit(status).orElse(0) != 0);
-            return failed ? "Failed" : "Pending";
+            return hasFailedInit(first) && first.stream().noneMatch(PodLifecycle::isRunning) ? "Failed" : "Pending";
         }
         if (main.stream().anyMatch(PodLifecycle::hasNeverRun)) {
             return "Pending";
@@ -325,38 +333,69 @@ final class PodLifecycle {
         return main.stream().allMatch(status -> exit(status).orElse(1) == 0) ? "Succeeded" : "Failed";
     }
 
-    /** Stops the app containers together, then the sidecars. */
-    private PodStatus end(PodStatus reported) {
-        Instant deadline = Instant.parse(pod.getMetadata().getDeletionTimestamp());
-        Instant asked = deadline.minus(
-                Duration.ofSeconds(Objects.requireNonNullElse(pod.getMetadata().getDeletionGracePeriodSeconds(), 0L)));
-        List<ContainerStatus> main = stop(spec.getContainers(), reported.getContainerStatuses(), asked, deadline);
-        boolean alone = main.stream().noneMatch(PodLifecycle::isRunning);
-        List<ContainerStatus> first = reported.getInitContainerStatuses();
-        if (alone) {
-            first = stopInReverse(first, asked, deadline);
-        }
-        boolean over = alone && first.stream().noneMatch(PodLifecycle::isRunning);
-        if (!over || main.isEmpty()) {
-            return reported;
-        }
+    /** Stops the app containers together, then the sidecars. The phase is final once none is running. */
+    private PodStatus terminate(PodStatus reported, Instant asked, Instant deadline) {
+        List<ContainerStatus> main =
+                byName(stop(spec.getContainers(), reported.getContainerStatuses(), asked, deadline));
+        boolean blocked = main.stream().anyMatch(PodLifecycle::isRunning);
+        List<Container> debugging =
+                spec.getEphemeralContainers().stream().map(PodContainers::plain).toList();
         PodStatus status = new PodStatusBuilder(reported)
-                .withPhase(ended(main))
-                .withInitContainerStatuses(first)
+                .withObservedGeneration(pod.getMetadata().getGeneration())
                 .withContainerStatuses(main)
+                .withInitContainerStatuses(stopInReverse(reported.getInitContainerStatuses(), blocked, asked, deadline))
+                .withEphemeralContainerStatuses(
+                        stop(debugging, reported.getEphemeralContainerStatuses(), asked, deadline))
                 .build();
-        status.setConditions(PodConditions.of(pod, status, true, now));
+        if (statuses(status).noneMatch(PodLifecycle::isRunning)) {
+            status.setPhase(ended(main));
+            if (wasInitialized(reported)) {
+                status.setContainerStatuses(
+                        main.stream().map(ContainerLifecycle::abandoned).toList());
+            }
+        }
+        status.setConditions(PodConditions.of(pod, status, wasInitialized(reported), now));
         return status;
     }
 
-    /** Stops the init containers in reverse order, one at a time. */
-    private List<ContainerStatus> stopInReverse(List<ContainerStatus> reported, Instant asked, Instant deadline) {
+    private boolean hasFailedInit(List<ContainerStatus> first) {
+        return failedInit(first).findAny().isPresent();
+    }
+
+    private Stream<ContainerStatus> failedInit(List<ContainerStatus> first) {
+        return spec.getInitContainers().stream()
+                .filter(container -> restarts(container).equals(NEVER))
+                .flatMap(container -> find(first, container).stream())
+                .filter(status -> exit(status).orElse(0) != 0);
+    }
+
+    private static boolean wasInitialized(PodStatus reported) {
+        return reported.getConditions().stream()
+                .noneMatch(each -> each.getType().equals("Initialized") && "False".equals(each.getStatus()));
+    }
+
+    private static List<ContainerStatus> byName(List<ContainerStatus> statuses) {
+        return statuses.stream()
+                .sorted(Comparator.comparing(ContainerStatus::getName))
+                .toList();
+    }
+
+    /**
+     * Stops the init containers in reverse order, one at a time. All their {@code preStop} hooks start at once.
+     *
+     * @param blocked whether app containers are still running
+     */
+    private List<ContainerStatus> stopInReverse(
+            List<ContainerStatus> reported, boolean blocked, Instant asked, Instant deadline) {
         List<ContainerStatus> statuses = new ArrayList<>();
         for (Container container : spec.getInitContainers().reversed()) {
-            boolean waits = statuses.stream().anyMatch(PodLifecycle::isRunning);
-            find(reported, container)
-                    .ifPresent(status ->
-                            statuses.addFirst(waits ? status : containers.stop(container, status, asked, deadline)));
+            boolean waits = blocked || statuses.stream().anyMatch(PodLifecycle::isRunning);
+            find(reported, container).ifPresent(status -> {
+                if (waits && isRunning(status)) {
+                    runtime.preStop(pod, container, deadline);
+                }
+                statuses.addFirst(waits ? status : containers.stop(container, status, asked, deadline));
+            });
         }
         return statuses;
     }
@@ -393,7 +432,11 @@ final class PodLifecycle {
     }
 
     private static Stream<ContainerStatus> statuses(PodStatus status) {
-        return Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream());
+        return Stream.of(
+                        status.getInitContainerStatuses(),
+                        status.getContainerStatuses(),
+                        status.getEphemeralContainerStatuses())
+                .flatMap(List::stream);
     }
 
     private static Optional<ContainerStatus> find(List<ContainerStatus> statuses, Container container) {

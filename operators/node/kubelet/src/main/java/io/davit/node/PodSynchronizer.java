@@ -5,6 +5,7 @@ import io.davit.node.admission.Rejection;
 import io.davit.node.configuration.ConfigSources;
 import io.davit.node.configuration.RequiredReferences;
 import io.davit.node.eviction.TerminationReason;
+import io.davit.operator.Events;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller.Result;
@@ -17,10 +18,12 @@ import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.Preconditions;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** The kubelet's sync logic for the pods that are bound to a node of this process. */
 public final class PodSynchronizer {
@@ -48,14 +51,30 @@ public final class PodSynchronizer {
         return new PodSynchronizer(cluster, any -> own, runtime);
     }
 
-    /** Syncs a pod to its spec and reports its status. */
-    public Result attend(Pod pod, String nodeAddress) {
-        return attend(pod, reported(pod, nodeAddress));
+    /**
+     * Syncs a pod to its spec and reports its status.
+     *
+     * @param details adds to the status before it is reported
+     */
+    public Result attend(Pod pod, String nodeAddress, UnaryOperator<PodStatus> details) {
+        PodLifecycle.Outcome outcome =
+                PodLifecycle.of(pod, reported(pod, nodeAddress), runtime, needs(pod), cluster.now());
+        return report(
+                pod,
+                new PodLifecycle.Outcome(
+                        details.apply(outcome.status()), outcome.news(), outcome.next(), outcome.over()));
     }
 
-    /** Marks a pod as failed after its containers have been stopped. */
-    public void end(Pod pod, String nodeAddress, TerminationReason why) {
-        end(pod, reported(pod, nodeAddress), why);
+    /** Continues to terminate a pod, and marks it as failed once its containers have stopped. */
+    public Result end(Pod pod, String nodeAddress, TerminationReason why, Instant deadline) {
+        return report(
+                pod,
+                PodLifecycle.end(pod, reported(pod, nodeAddress), runtime, needs(pod), cluster.now(), why, deadline));
+    }
+
+    /** Records an Event for a pod. */
+    public void record(Pod pod, Events.Type type, String reason, String message) {
+        client(pod).events().from(NAME).record(pod, type, reason, message);
     }
 
     private static PodLifecycle.Addresses reported(Pod pod, String nodeAddress) {
@@ -64,16 +83,14 @@ public final class PodSynchronizer {
     }
 
     Result attend(Pod pod, PodLifecycle.Addresses addresses) {
-        PodLifecycle.Outcome outcome = PodLifecycle.of(pod, addresses, runtime, needs(pod), cluster.now());
-        report(pod, outcome);
-        return outcome.next()
-                .map(time -> Result.requeueAfter(Duration.between(cluster.now(), time)))
-                .orElse(Result.done());
+        return report(pod, PodLifecycle.of(pod, addresses, runtime, needs(pod), cluster.now()));
     }
 
-    /** Terminates a pod early and marks it as failed. */
+    /** Kills a simulated pod and marks it as failed. */
     void end(Pod pod, PodLifecycle.Addresses addresses, TerminationReason why) {
-        report(pod, PodLifecycle.end(pod, addresses, runtime, needs(pod), cluster.now(), why));
+        Instant now = cluster.now();
+        record(pod, Events.Type.WARNING, why.reason(), why.message());
+        report(pod, PodLifecycle.end(pod, addresses, runtime, needs(pod), now, why, now));
     }
 
     private RequiredReferences needs(Pod pod) {
@@ -96,15 +113,13 @@ public final class PodSynchronizer {
         return Result.done();
     }
 
-    private void report(Pod pod, PodLifecycle.Outcome outcome) {
+    private Result report(Pod pod, PodLifecycle.Outcome outcome) {
         try {
             boolean changed = !outcome.status().equals(pod.getStatus());
             if (changed) {
                 api(pod).send("PATCH", path(pod) + "/status?fieldManager=" + NAME, MERGE, patch(pod, outcome.status()));
             }
-            outcome.news()
-                    .forEach(each ->
-                            client(pod).events().from(NAME).record(pod, each.type(), each.reason(), each.message()));
+            outcome.news().forEach(each -> record(pod, each.type(), each.reason(), each.message()));
             if (outcome.over() && !changed) { // otherwise the status update requeues the pod
                 delete(pod);
             }
@@ -113,6 +128,9 @@ public final class PodSynchronizer {
                 throw e; // otherwise the pod was modified or deleted, which requeues it
             }
         }
+        return outcome.next()
+                .map(time -> Result.requeueAfter(Duration.between(cluster.now(), time)))
+                .orElse(Result.done());
     }
 
     /**

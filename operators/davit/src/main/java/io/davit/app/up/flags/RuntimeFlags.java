@@ -136,10 +136,14 @@ public final class RuntimeFlags {
 
     private static void run(NodeSettings settings, RunningServer server, PrintWriter out)
             throws InterruptedException, IOException {
-        try (Closeable _ = NodeSetup.lock(settings.directory())) {
+        try (Closeable _ = NodeSetup.lock(settings.directory(), settings.socket())) {
 
             NodeIdentity identity = new NodeIdentity(settings.directory(), settings.name());
-            new NodeAgent(settings, identity, () -> NodeCommand.sayReady(out, settings))
+            new NodeAgent(
+                            settings,
+                            identity,
+                            () -> NodeCommand.sayReady(out, settings),
+                            server.server()::advertiseRelay)
                     .run(identity.joinLocally(
                             ClientConfig.read(server.kubeconfig()),
                             server.server().options().keyring().signer(),

@@ -15,6 +15,7 @@ import io.davit.containers.cri.CriProto.ImageFsInfoResponse;
 import io.davit.containers.cri.CriProto.ImageRequest;
 import io.davit.containers.cri.CriProto.ImageSpec;
 import io.davit.containers.cri.CriProto.ImageStatusResponse;
+import io.davit.containers.cri.CriProto.LinuxContainerResources;
 import io.davit.containers.cri.CriProto.ListContainerStatsRequest;
 import io.davit.containers.cri.CriProto.ListContainerStatsResponse;
 import io.davit.containers.cri.CriProto.ListContainersRequest;
@@ -29,6 +30,7 @@ import io.davit.containers.cri.CriProto.StatusRequest;
 import io.davit.containers.cri.CriProto.StatusResponse;
 import io.davit.containers.cri.CriProto.StopContainerRequest;
 import io.davit.containers.cri.CriProto.StreamingResponse;
+import io.davit.containers.cri.CriProto.UpdateContainerResourcesRequest;
 import io.davit.containers.cri.CriProto.VersionResponse;
 import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -42,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -89,13 +92,18 @@ public final class CriClient implements AutoCloseable {
                     new Key(labels.get(NAMESPACE), labels.getOrDefault(NAME, "")), labels.getOrDefault(UID, ""));
         }
 
+        /** Returns the name of the pod's directories, as the kubelet names them in {@code /var/log/pods}. */
+        public String directoryName() {
+            return pod.namespace() + "_" + pod.name() + "_" + uid;
+        }
+
         /** Returns the labels by which the agent and {@code crictl} find the pod. */
         public Map<String, String> labels() {
             return Map.of(MANAGED, "true", UID, uid, NAME, pod.name(), NAMESPACE, String.valueOf(pod.namespace()));
         }
     }
 
-    public record SandboxItem(String id, Owner owner, int attempt, boolean ready) {}
+    public record SandboxItem(String id, Owner owner, int attempt, boolean ready, Map<String, String> labels) {}
 
     public record ContainerItem(
             String id, Owner owner, String sandbox, String name, int attempt, Phase phase, String imageId) {}
@@ -182,7 +190,8 @@ public final class CriClient implements AutoCloseable {
                         item.getId(),
                         Owner.of(item.getLabelsMap()),
                         item.getMetadata().getAttempt(),
-                        item.getState() == SANDBOX_READY))
+                        item.getState() == SANDBOX_READY,
+                        item.getLabelsMap()))
                 .sorted(Comparator.comparingInt(SandboxItem::attempt))
                 .toList();
     }
@@ -251,11 +260,31 @@ public final class CriClient implements AutoCloseable {
         runtime("ReopenContainerLog", id(id), EMPTY);
     }
 
-    public List<ContainerStats> stats() {
+    public void updateResources(String id, LinuxContainerResources.Builder resources) {
+        runtime(
+                "UpdateContainerResources",
+                UpdateContainerResourcesRequest.newBuilder().setContainerId(id).setLinux(resources),
+                EMPTY);
+    }
+
+    /** Returns the bytes in each container's writable layer, by ID. containerd measures them every ten seconds. */
+    public Map<String, Long> writableLayers() {
+        return listStats()
+                .collect(Collectors.toMap(
+                        stats -> stats.getAttributes().getId(),
+                        stats -> stats.getWritableLayer().getUsedBytes().getValue()));
+    }
+
+    private Stream<CriProto.ContainerStats> listStats() {
         var request = ListContainerStatsRequest.newBuilder();
         request.getFilterBuilder().putAllLabelSelector(selector(""));
-        var response = runtime("ListContainerStats", request, ListContainerStatsResponse.getDefaultInstance());
-        return response.getStatsList().stream()
+        return runtime("ListContainerStats", request, ListContainerStatsResponse.getDefaultInstance())
+                .getStatsList()
+                .stream();
+    }
+
+    public List<ContainerStats> stats() {
+        return listStats()
                 .filter(CriProto.ContainerStats::hasCpu)
                 .map(stats -> new ContainerStats(
                         stats.getAttributes().getId(),

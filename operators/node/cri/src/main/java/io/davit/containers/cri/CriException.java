@@ -2,7 +2,10 @@ package io.davit.containers.cri;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Thrown when a CRI call fails. The message is the runtime's. */
 public final class CriException extends RuntimeException {
@@ -26,6 +29,14 @@ public final class CriException extends RuntimeException {
      */
     public boolean isUnavailable() {
         return code == Status.Code.UNAVAILABLE || code == Status.Code.CANCELLED;
+    }
+
+    /** Returns the error as the kubelet quotes it in Events. */
+    public String describe() {
+        String name = Stream.of(code.name().split("_"))
+                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining());
+        return "rpc error: code = " + name + " desc = " + getMessage();
     }
 
     public boolean isNotFound() {

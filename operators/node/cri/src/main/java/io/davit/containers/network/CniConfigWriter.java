@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Writes the CNI configuration for pods: a routed veth pair each, so that every packet passes the node's rules. */
@@ -17,6 +18,9 @@ final class CniConfigWriter {
 
     private static final String NAME = "10-davit.conflist";
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Container engines keep the networks of their own containers in the same directory. */
+    private static final List<String> ENGINES = List.of("podman", "nerdctl", "\"crio\"");
 
     private final Path directory;
 
@@ -30,7 +34,7 @@ final class CniConfigWriter {
         }
     }
 
-    /** Writes the file, unless another CNI network is configured, which the runtime then uses. */
+    /** Writes the file, unless another pod network is configured. The runtime uses the first file by name. */
     void write(String podRange, int mtu, Path leases) {
         ObjectNode config = JSON.createObjectNode().put("cniVersion", "0.4.0").put("name", "davit");
         ArrayNode plugins = config.putArray("plugins");
@@ -41,8 +45,9 @@ final class CniConfigWriter {
         plugins.addObject().put("type", "portmap").putObject("capabilities").put("portMappings", true);
         Path file = directory.resolve(NAME);
         try (Stream<Path> present = Files.list(Files.createDirectories(directory))) {
-            boolean other = present.anyMatch(
-                    each -> !each.equals(file) && each.toString().matches(".*\\.(conf|conflist|json)"));
+            boolean other = present.anyMatch(each -> !each.equals(file)
+                    && each.toString().matches(".*\\.(conf|conflist|json)")
+                    && ENGINES.stream().noneMatch(HostInfo.text(each.toString())::contains));
             if (!other && !HostInfo.text(file.toString()).equals(config.toPrettyString())) {
                 Files.move(
                         Files.writeString(directory.resolve(".davit.tmp"), config.toPrettyString()),

@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The iptables equivalent of a {@link NftablesRuleset}. The Service chains are kube-proxy's, renamed to avoid collisions. */
+/**
+ * The iptables equivalent of a {@link NftablesRuleset}. The Service chains are kube-proxy's, renamed to avoid
+ * collisions.
+ */
 final class IptablesChains {
 
     static final String PREFIX = "DAVIT-";
@@ -99,6 +102,7 @@ final class IptablesChains {
         for (String hook : List.of("INPUT", "OUTPUT", "FORWARD")) {
             add("filter", hook, "-j DAVIT-PROXY-FIREWALL", "-j DAVIT-SERVICES");
         }
+        state.otherPods().forEach(address -> add("filter", "PODS-ONLY", "-s " + address + " -j RETURN"));
         add("filter", "PODS-ONLY", "-s " + pods + " -j RETURN", "-j DROP");
         add("filter", "REJECT", "-p tcp -j REJECT --reject-with tcp-reset", "-j REJECT");
         List.of("SERVICES", "EXTERNAL-SERVICES", "PROXY-FIREWALL").forEach(chain -> add("filter", chain));

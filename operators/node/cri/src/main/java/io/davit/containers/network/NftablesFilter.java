@@ -21,7 +21,7 @@ final class NftablesFilter implements PacketFilter {
     public void apply(PacketFilterState state) {
         ServiceRules services = new ServiceRules();
         state.ports().forEach(services::add);
-        NftablesRuleset wanted = new NftablesRuleset(state.gateway(), state.podRanges(), state.clusterIps(), services);
+        NftablesRuleset wanted = new NftablesRuleset(state, services);
         state.isolated().forEach(wanted::isolate);
         if (!wanted.isSameAs(applied)) {
             NftablesRuleset before = applied;

@@ -15,7 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The contents of the nftables table {@code ip davit}: Services, masquerading, and NetworkPolicies of the node's pods. */
+/**
+ * The contents of the nftables table {@code ip davit}: Services, masquerading, and NetworkPolicies of the node's pods.
+ */
 final class NftablesRuleset {
 
     static final String TABLE = "ip davit";
@@ -33,15 +35,10 @@ final class NftablesRuleset {
     /** The table's objects, keyed by {@code map NAME}, {@code set NAME} or {@code chain NAME}. */
     private final Map<String, List<String>> objects = new LinkedHashMap<>();
 
-    /**
-     * @param gateway the node's address in its pod CIDR, where DNS is served
-     * @param podRanges the pod CIDRs of all nodes
-     * @param clusterIps the cluster IPs of all Services
-     */
-    NftablesRuleset(
-            String gateway, Collection<String> podRanges, Collection<String> clusterIps, ServiceRules services) {
-        collection("set pod-ranges", "ipv4_addr; flags interval; auto-merge", podRanges);
-        collection("set cluster-ips", "ipv4_addr", clusterIps);
+    NftablesRuleset(PacketFilterState state, ServiceRules services) {
+        collection("set pod-ranges", "ipv4_addr; flags interval; auto-merge", state.podRanges());
+        collection("set other-pods", "ipv4_addr", state.otherPods());
+        collection("set cluster-ips", "ipv4_addr", state.clusterIps());
         List.of("service-ips", "no-endpoint-services", "firewall-ips")
                 .forEach(name -> map(name, BY_ADDRESS, services.map(name)));
         List.of("service-nodeports", "no-endpoint-nodeports").forEach(name -> map(name, BY_PORT, services.map(name)));
@@ -76,7 +73,7 @@ final class NftablesRuleset {
                 "filter-input",
                 "type filter hook input priority 0",
                 "ct state != new accept",
-                "ip daddr %s ip saddr != @pod-ranges iif != lo drop".formatted(gateway),
+                "ip daddr %s ip saddr != @pod-ranges ip saddr != @other-pods iif != lo drop".formatted(state.gateway()),
                 "ip daddr != 127.0.0.0/8 meta l4proto . th dport vmap @no-endpoint-nodeports",
                 "jump no-endpoints");
         chain("filter-output", "type filter hook output priority 0", "ct state new jump no-endpoints");

@@ -7,6 +7,7 @@ import io.davit.containers.linux.ResolvConf;
 import io.davit.containers.settings.NodeSettings;
 import io.davit.dns.PodDns;
 import io.davit.model.name.Cidr;
+import io.davit.model.name.Ip;
 import io.davit.network.policy.AllowedTraffic;
 import io.davit.network.policy.Direction;
 import io.davit.network.service.NodeRules;
@@ -46,6 +47,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +70,8 @@ public final class NodeNetwork implements AutoCloseable {
     private final NodeSettings settings;
     private final CriClient cri;
     private final PacketFilter filter = PacketFilter.ofMachine();
+    private final ConntrackCleaner conntrack = new ConntrackCleaner();
+    private final Consumer<InetSocketAddress> relayed;
     private final NetworkInformers live;
     private final Cache<NetworkPolicy> policies;
 
@@ -82,10 +86,11 @@ public final class NodeNetwork implements AutoCloseable {
     private Instant checked = Instant.EPOCH;
 
     /** Must be called during controller startup. */
-    public NodeNetwork(Cluster cluster, NodeSettings settings, CriClient cri) {
+    public NodeNetwork(Cluster cluster, NodeSettings settings, CriClient cri, Consumer<InetSocketAddress> relayed) {
         this.cluster = cluster;
         this.settings = settings;
         this.cri = cri;
+        this.relayed = relayed;
         this.live = NetworkInformers.of(cluster, KINDS, new NetworkState());
         this.policies = cluster.watch(NetworkPolicy.class, any -> KEY);
         cluster.watch(Service.class, any -> KEY);
@@ -117,10 +122,10 @@ public final class NodeNetwork implements AutoCloseable {
         return gateway;
     }
 
-    /** Blocks until NetworkPolicies are enforced for a new sandbox, so that no container runs without them. */
+    /** Blocks until a new sandbox has its NetworkPolicies and access to DNS, so that no container runs without them. */
     public void admit(Pod pod, String address) {
         String uid = pod.getMetadata().getUid();
-        if (!address.equals(assigned.put(uid, address)) && policies.size() > 0) {
+        if (!address.equals(assigned.put(uid, address)) && (policies.size() > 0 || isFromOtherPlugin(address))) {
             try {
                 reconcile();
             } catch (RuntimeException e) {
@@ -128,6 +133,18 @@ public final class NodeNetwork implements AutoCloseable {
                 throw e;
             }
         }
+    }
+
+    private boolean isFromOtherPlugin(String address) {
+        Ip ip = Ip.strict(address);
+        return ip != null
+                && ip.isV4()
+                && !address.equals(settings.address())
+                && live.state()
+                        .node(settings.name())
+                        .map(NodeNetwork::podRange)
+                        .filter(range -> !range.contains(ip))
+                        .isPresent();
     }
 
     /** Records that a pod's sandbox has released its address. */
@@ -188,6 +205,7 @@ public final class NodeNetwork implements AutoCloseable {
         checked = cluster.now();
         routes = null;
         filter.forgetIfLost();
+        conntrack.recheck();
     }
 
     private void route(NetworkState network) {
@@ -221,8 +239,14 @@ public final class NodeNetwork implements AutoCloseable {
                 .map(Cidr::toString)
                 .sorted()
                 .toList();
+        List<String> others = assigned.values().stream()
+                .filter(this::isFromOtherPlugin)
+                .distinct()
+                .sorted()
+                .toList();
         filter.apply(new PacketFilterState(
-                gateway, ranges, clusterIps, ports, policies.size() > 0 ? isolated(network) : Map.of()));
+                gateway, ranges, others, clusterIps, ports, policies.size() > 0 ? isolated(network) : Map.of()));
+        conntrack.clean(ports);
     }
 
     private Map<Direction, Map<String, List<AllowedTraffic>>> isolated(NetworkState network) {
@@ -258,15 +282,20 @@ public final class NodeNetwork implements AutoCloseable {
                         .build();
     }
 
-    /** Adds the relay as the endpoint of an API server on loopback, which publishes none. */
+    /** Adds the relay as the endpoint of an API server on loopback, which publishes no other. */
     private PortRules withRelay(PortRules port) {
-        if (!port.frontend().key().equals(API_SERVER) || port.usable().any()) {
+        if (!port.frontend().key().equals(API_SERVER)
+                || port.usable().cluster().stream()
+                        .anyMatch(each -> !each.address().equals(gateway))) {
             return port;
         }
         try {
             if (relay == null) {
                 relay = new ApiRelay(
                         gateway, URI.create(cluster.client().getConfiguration().getMasterUrl()));
+                InetSocketAddress address = new InetSocketAddress(gateway, relay.port());
+                // Publishing may call a webhook, which needs this network.
+                Thread.ofVirtual().name("api-relay").start(() -> relayed.accept(address));
             }
         } catch (IOException e) {
             throw NodeException.of("cannot listen at " + gateway, e);

@@ -124,7 +124,8 @@ final class CriAccess implements PodAccess {
                         Math.max(1, Duration.between(first.at(), last.at()).toMillis());
                 return new Amount(
                         (long) (Math.max(0, last.cpuNanos() - first.cpuNanos()) * 1_000.0 / millis),
-                        last.workingSetBytes());
+                        last.workingSetBytes(),
+                        last.cpuNanos());
             });
         }
     }

@@ -16,6 +16,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,33 +29,38 @@ import org.jspecify.annotations.Nullable;
 record CriLogFile(Path path) {
 
     private static final long LARGEST = 10 << 20;
-    private static final int LONGEST_LINE = 1 << 20;
-    private static final int END_CHARACTERS = 2048;
+    private static final int END_BYTES = 2048;
+    private static final int END_LINES = 80;
 
     /** Receives log lines. */
     private interface Sink {
-        void line(Instant time, String text) throws IOException;
+        void write(Instant time, byte[] content) throws IOException;
     }
 
     /** Reads from the oldest line, and follows the log across rotations until the reader stops. */
     void read(LogConsumer lines) throws IOException, InterruptedException {
-        try (Reader reader = new Reader(lines::line)) {
+        try (Reader reader = new Reader(lines::write)) {
             for (Optional<Instant> until = lines.next(); until.isPresent(); until = lines.next()) {
                 reader.readOn();
             }
-            reader.finish();
         }
     }
 
     /** Returns the last lines, for a termination message. */
     String end() throws IOException {
-        StringBuilder end = new StringBuilder();
-        try (Reader reader = new Reader((time, text) ->
-                end.append(text).append('\n').delete(0, Math.max(0, end.length() - END_CHARACTERS)))) {
+        Deque<byte[]> lines = new ArrayDeque<>();
+        try (Reader reader = new Reader((time, content) -> {
+            lines.add(content);
+            if (lines.size() > END_LINES) {
+                lines.remove();
+            }
+        })) {
             reader.readOn();
-            reader.finish();
         }
-        return end.toString();
+        ByteArrayOutputStream end = new ByteArrayOutputStream();
+        lines.forEach(end::writeBytes);
+        int length = Math.min(end.size(), END_BYTES);
+        return new String(end.toByteArray(), end.size() - length, length, UTF_8);
     }
 
     /** Rotates a file larger than 10 MiB, replacing the previous rotation, and makes the runtime reopen the log. */
@@ -70,7 +78,7 @@ record CriLogFile(Path path) {
         var _ = rotated().toFile().delete();
     }
 
-    private Path rotated() {
+    Path rotated() {
         return path.resolveSibling(path.getFileName() + ".1");
     }
 
@@ -79,8 +87,6 @@ record CriLogFile(Path path) {
         private final Sink sink;
         private final ByteBuffer buffer = ByteBuffer.allocate(64 * 1024);
         private final ByteArrayOutputStream entry = new ByteArrayOutputStream();
-        private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-        private String time = "";
         private @Nullable FileChannel file;
         private @Nullable Object identity;
 
@@ -96,13 +102,6 @@ record CriLogFile(Path path) {
             if (current != null && !current.equals(identity)) {
                 open(path);
                 drain();
-            }
-        }
-
-        /** Emits a last line that has no newline, such as the output of {@code printf}. */
-        void finish() throws IOException {
-            if (line.size() > 0) {
-                tell();
             }
         }
 
@@ -131,7 +130,7 @@ record CriLogFile(Path path) {
                 int start = 0;
                 for (int i = 0; i < buffer.position(); i++) {
                     if (buffer.get(i) == '\n') {
-                        entry.write(buffer.array(), start, i - start);
+                        entry.write(buffer.array(), start, i + 1 - start);
                         parse(entry.toByteArray());
                         entry.reset();
                         start = i + 1;
@@ -147,18 +146,9 @@ record CriLogFile(Path path) {
                 return;
             }
             int start = head[0].length() + head[1].length() + head[2].length() + 3;
-            line.write(bytes, start, bytes.length - start);
-            time = head[0];
-            if (!head[2].startsWith("P") || line.size() > LONGEST_LINE) {
-                tell();
-            }
-        }
-
-        private void tell() throws IOException {
-            String text = line.toString(UTF_8);
-            line.reset();
+            int end = head[2].startsWith("P") ? bytes.length - 1 : bytes.length;
             try {
-                sink.line(Instant.parse(time), text);
+                sink.write(Instant.parse(head[0]), Arrays.copyOfRange(bytes, start, end));
             } catch (DateTimeParseException e) {
                 // a line truncated by a runtime crash
             }

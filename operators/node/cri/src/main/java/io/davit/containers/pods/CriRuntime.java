@@ -10,11 +10,13 @@ import io.davit.node.ContainerRuntime;
 import io.davit.node.access.ClusterView;
 import io.davit.node.access.PodAccess;
 import io.davit.node.access.PodContainers;
+import io.davit.node.eviction.TerminationReason;
 import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,11 +124,30 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     @Override
     public Ended stop(Pod pod, Container container, Instant asked, Instant deadline) {
-        String id = PodContainers.status(pod, container.getName())
+        return of(pod).stop(pod, container, id(pod, container), deadline);
+    }
+
+    @Override
+    public void preStop(Pod pod, Container container, Instant deadline) {
+        of(pod).running(pod, container, id(pod, container))
+                .preStop("Stopping container " + container.getName(), deadline);
+    }
+
+    /** Stops a container gracefully, so that its restart policy starts it again. */
+    void restart(Pod pod, Container container, String message) {
+        of(pod).running(pod, container, id(pod, container)).restart(message, null);
+    }
+
+    /** Removes all unused images that the agent pulled. */
+    public void reclaimImages() throws IOException {
+        pulled.free(Long.MAX_VALUE, node.cluster().now());
+    }
+
+    private String id(Pod pod, Container container) {
+        return PodContainers.status(pod, container.getName())
                 .filter(status -> status.getState().getRunning() != null)
                 .map(status -> bare(status.getContainerID()))
                 .orElseGet(() -> latest(pod, container));
-        return of(pod).stop(pod, container, id, deadline);
     }
 
     /** Returns the ID of a container whose start has not been reported yet. */
@@ -145,7 +166,10 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         Optional.ofNullable(pods.get(Owner.of(pod))).ifPresent(each -> each.recordStarts(pod));
     }
 
-    /** Kills the remaining containers of a terminated pod and releases its address and volumes. Logs are kept. */
+    /**
+     * Kills the remaining containers of a terminated pod and releases its address and volumes. Its logs and writable
+     * layers are kept, unless it was evicted.
+     */
     public void finish(Pod pod) throws IOException {
         Owner owner = Owner.of(pod);
         known.add(owner);
@@ -154,6 +178,9 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
             cri.sandboxes(owner.uid()).forEach(sandbox -> cri.stopSandbox(sandbox.id()));
             Mounts.remove(node.directory().of(owner).resolve("subpaths"));
             Mounts.remove(node.directory().of(owner).resolve("volumes"));
+            if (TerminationReason.isEviction(pod.getStatus().getReason())) {
+                remove(cri, node.directory(), owner);
+            }
             finished.add(owner);
         }
     }
@@ -184,6 +211,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
             cri.removeSandbox(sandbox.id());
         }
         cri.containers(owner.uid()).forEach(each -> cri.removeContainer(each.id()));
+        PodLogs.removeAll(owner);
         Mounts.remove(directory.of(owner));
     }
 
@@ -207,8 +235,15 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     private void rotateLogs() throws IOException {
         for (CriClient.ContainerItem container : cri.containers("")) {
             if (container.phase() == CriClient.Phase.RUNNING) {
-                Path logs = node.directory().of(container.owner()).resolve("logs");
-                new CriLogFile(logs.resolve(container.name()).resolve(container.attempt() + ".log"))
+                Path file = Path.of(container.name(), container.attempt() + ".log");
+                // A container that an earlier release started still logs to the pod's directory.
+                Path legacy =
+                        node.directory().of(container.owner()).resolve("logs").resolve(file);
+                boolean isLegacy = Files.exists(legacy) || Files.exists(new CriLogFile(legacy).rotated());
+                new CriLogFile(
+                                isLegacy
+                                        ? legacy
+                                        : PodLogs.directory(container.owner()).resolve(file))
                         .rotate(() -> cri.reopenLog(container.id()));
             }
         }

@@ -1,19 +1,27 @@
 package io.davit.containers.pods;
 
 import io.davit.containers.cri.CriClient;
+import io.davit.containers.cri.CriException;
+import io.davit.containers.cri.CriProto.AuthConfig;
 import io.davit.containers.linux.NodeException;
 import io.davit.node.ContainerRuntime.Preparing;
 import io.davit.node.ContainerRuntime.Start;
 import io.davit.node.ContainerRuntime.StartFailed;
 import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -101,10 +109,7 @@ final class ImagePuller {
         Pull result = new Done();
         try {
             Optional<String> before = node.cri().image(name).map(CriClient.Image::id);
-            node.cri()
-                    .pull(
-                            name,
-                            PullSecrets.find(node.cluster().api(), pod, name).orElse(null));
+            pullWithAny(name, PullSecrets.matching(secrets(pod), name));
             CriClient.Image image = node.cri()
                     .image(name)
                     .orElseThrow(() -> new NodeException("the runtime does not list the image that it has pulled"));
@@ -125,6 +130,46 @@ final class ImagePuller {
             pulls.put(name, result);
         }
         node.cluster().enqueue(Key.of(pod));
+    }
+
+    private List<Secret> secrets(Pod pod) {
+        List<Secret> found = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
+        for (LocalObjectReference reference : pod.getSpec().getImagePullSecrets()) {
+            String name = reference.getName();
+            if (name != null && !name.isEmpty()) {
+                node.cluster()
+                        .api()
+                        .get(Secret.class, pod.getMetadata().getNamespace(), name)
+                        .ifPresentOrElse(found::add, () -> missing.add(name));
+            }
+        }
+        if (!missing.isEmpty()) {
+            node.events(pod)
+                    .warning(
+                            "FailedToRetrieveImagePullSecret",
+                            "Unable to retrieve some image pull secrets (%s); attempting to pull the image may not succeed."
+                                    .formatted(String.join(", ", missing)));
+        }
+        return found;
+    }
+
+    /** Tries each of the credentials in turn. The pull is anonymous only if there are none. */
+    private void pullWithAny(String name, List<AuthConfig> credentials) {
+        if (credentials.isEmpty()) {
+            node.cri().pull(name, null);
+            return;
+        }
+        Set<String> errors = new LinkedHashSet<>();
+        for (AuthConfig each : credentials) {
+            try {
+                node.cri().pull(name, each);
+                return;
+            } catch (CriException e) {
+                errors.add(String.valueOf(e.getMessage()));
+            }
+        }
+        throw new NodeException(String.join(", ", errors));
     }
 
     synchronized void cancel() {

@@ -13,6 +13,7 @@ import java.util.Map;
  * The state that all pods of a node share.
  *
  * @param cgroupParent the parent cgroup of all sandboxes, in the format of the runtime's cgroup driver
+ * @param sandboxLabels the labels that mark a sandbox as this node's
  */
 public record NodeContext(
         Cluster cluster,
@@ -20,7 +21,8 @@ public record NodeContext(
         CriClient cri,
         NodeNetwork network,
         Map<String, Quantity> allocatable,
-        String cgroupParent) {
+        String cgroupParent,
+        Map<String, String> sandboxLabels) {
 
     public NodeDirectory directory() {
         return new NodeDirectory(settings.directory());

@@ -64,9 +64,10 @@ final class PodConfigs {
         labels.putAll(Owner.of(pod).labels());
         var config = PodSandboxConfig.newBuilder()
                 .setHostname(names.hostname())
-                .setLogDirectory(directory.resolve("logs").toString())
+                .setLogDirectory(PodLogs.directory(Owner.of(pod)).toString())
                 .putAllLabels(labels)
-                .putAllAnnotations(meta.getAnnotations());
+                .putAllAnnotations(meta.getAnnotations())
+                .putAllLabels(node.sandboxLabels());
         config.getMetadataBuilder()
                 .setName(meta.getName())
                 .setUid(meta.getUid())
@@ -126,6 +127,9 @@ final class PodConfigs {
             Container container, int attempt, ContainerEnvironment environment, PodVolumes volumes) {
         Map<String, Mount.Builder> mounts = new LinkedHashMap<>();
         for (VolumeMount mount : container.getVolumeMounts()) {
+            if ("Enabled".equals(mount.getRecursiveReadOnly())) {
+                throw new NodeException("recursiveReadOnly: Enabled is not supported by this node");
+            }
             String subPath = mount.getSubPathExpr() != null
                     ? environment.expand(mount.getSubPathExpr())
                     : Objects.requireNonNullElse(mount.getSubPath(), "");
@@ -144,7 +148,7 @@ final class PodConfigs {
                             .setPropagation(propagation));
         }
         try {
-            Files.createDirectories(directory.resolve("logs").resolve(container.getName()));
+            Files.createDirectories(PodLogs.directory(Owner.of(pod)).resolve(container.getName()));
             Path message = terminationLog(directory, container.getName(), attempt);
             Files.createDirectories(message.getParent());
             Files.setAttribute(Files.writeString(message, ""), "unix:mode", 0666);
@@ -193,7 +197,7 @@ final class PodConfigs {
     }
 
     /** Returns the {@code LinuxContainerResources}. Pod-level limits apply to each container that has none. */
-    private LinuxContainerResources.Builder resources(Container container) {
+    LinuxContainerResources.Builder resources(Container container) {
         ResourceRequirements own = Objects.requireNonNullElseGet(container.getResources(), ResourceRequirements::new);
         Map<String, Long> requests = PodRequests.amounts(own.getRequests());
         Map<String, Long> limits = new HashMap<>(PodRequests.amounts(

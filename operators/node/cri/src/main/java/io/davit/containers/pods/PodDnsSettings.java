@@ -34,16 +34,29 @@ record PodDnsSettings(Pod pod) {
     }
 
     String hosts(String address) {
-        StringBuilder hosts = new StringBuilder("# Kubernetes-managed hosts file.\n");
+        StringBuilder hosts = new StringBuilder();
         if (IpAddresses.sharesNodesNetwork(pod)) {
-            hosts.append(HostInfo.text("/etc/hosts")).append('\n');
+            hosts.append("# Kubernetes-managed hosts file (host network).\n")
+                    .append(HostInfo.text("/etc/hosts"))
+                    .append('\n');
         } else {
-            hosts.append("127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n");
+            hosts.append("""
+                    # Kubernetes-managed hosts file.
+                    127.0.0.1\tlocalhost
+                    ::1\tlocalhost ip6-localhost ip6-loopback
+                    fe00::0\tip6-localnet
+                    fe00::0\tip6-mcastprefix
+                    fe00::1\tip6-allnodes
+                    fe00::2\tip6-allrouters
+                    """);
             hosts.append(address)
                     .append('\t')
                     .append(qualified().map(name -> name + "\t").orElse(""))
                     .append(shortName())
                     .append('\n');
+        }
+        if (!pod.getSpec().getHostAliases().isEmpty()) {
+            hosts.append("\n# Entries added by HostAliases.\n");
         }
         pod.getSpec()
                 .getHostAliases()

@@ -10,8 +10,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +26,10 @@ final class Prober implements AutoCloseable {
 
     /** Receives probe results. */
     interface Listener {
-        void failed(String probe, String output);
+        void warn(String reason, String message);
+
+        /** Returns whether the container is being stopped. Only its readiness probe continues then. */
+        boolean isTerminating();
 
         void changed();
 
@@ -37,7 +38,7 @@ final class Prober implements AutoCloseable {
     }
 
     private final Container container;
-    private final Function<Probe, Optional<String>> run;
+    private final HandlerRunner runner;
     private final Listener listener;
     private final Instant began;
     private final InstantSource clock;
@@ -52,11 +53,11 @@ final class Prober implements AutoCloseable {
     Prober(
             Container container,
             ContainerStatus reported,
-            Function<Probe, Optional<String>> run,
+            HandlerRunner runner,
             Listener listener,
             InstantSource clock) {
         this.container = container;
-        this.run = run;
+        this.runner = runner;
         this.listener = listener;
         this.clock = clock;
         this.began = Instant.parse(reported.getState().getRunning().getStartedAt());
@@ -128,24 +129,41 @@ final class Prober implements AutoCloseable {
         while (!closed) {
             Thread.sleep(Duration.between(clock.instant(), next));
             next = clock.instant().plusSeconds(Objects.requireNonNullElse(probe.getPeriodSeconds(), 10));
-            Optional<String> failure;
+            if (isOver(name)) {
+                return;
+            }
+            ProbeResult result;
             try {
-                failure = run.apply(probe);
+                result = runner.probe(probe);
             } catch (CriException e) {
                 continue;
             }
-            if (closed) {
+            if (isOver(name)) {
                 return;
             }
-            failure.ifPresent(output -> listener.failed(name, output));
-            successes = failure.isEmpty() ? successes + 1 : 0;
-            failures = failure.isEmpty() ? 0 : failures + 1;
+            switch (result.status()) {
+                case SUCCESS -> {}
+                case WARNING -> listener.warn("ProbeWarning", name + " probe warning: " + result.output());
+                case FAILURE -> listener.warn("Unhealthy", name + " probe failed: " + result.output());
+                case UNKNOWN -> {
+                    listener.warn(
+                            "Unhealthy", name + " probe errored and resulted in unknown state: " + result.output());
+                    continue;
+                }
+            }
+            boolean passed = result.status() != ProbeResult.Status.FAILURE;
+            successes = passed ? successes + 1 : 0;
+            failures = passed ? 0 : failures + 1;
             boolean decided = successes >= Objects.requireNonNullElse(probe.getSuccessThreshold(), 1)
                     || failures >= Objects.requireNonNullElse(probe.getFailureThreshold(), 3);
-            if (decided && !verdict.test(failure.isEmpty())) {
+            if (decided && !verdict.test(passed)) {
                 return;
             }
         }
+    }
+
+    private boolean isOver(String probe) {
+        return closed || (listener.isTerminating() && !probe.equals("Readiness"));
     }
 
     @Override

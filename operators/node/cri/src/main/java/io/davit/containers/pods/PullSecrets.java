@@ -2,57 +2,55 @@ package io.davit.containers.pods;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.re2j.Pattern;
 import io.davit.containers.cri.CriProto.AuthConfig;
 import io.davit.containers.linux.NodeException;
-import io.davit.operator.client.ClusterClient;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.Comparator;
-import java.util.Map;
-import java.util.Optional;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds registry credentials in a pod's {@code imagePullSecrets}. */
 final class PullSecrets {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String HUB_ALIAS = "^(index|registry-1)\\.docker\\.io";
 
     private PullSecrets() {}
 
-    /** Returns the {@code AuthConfig} of the first Secret that has an entry for the image. */
-    static Optional<AuthConfig> find(ClusterClient api, Pod pod, String image) {
-        return pod.getSpec().getImagePullSecrets().stream()
-                .flatMap(name -> api.get(Secret.class, pod.getMetadata().getNamespace(), name.getName()).stream())
-                .flatMap(secret -> entry(secret, image).stream())
-                .findFirst()
-                .map(PullSecrets::auth);
+    /** Returns all credentials for the image: those for the longest path first, and otherwise in the Secrets' order. */
+    static List<AuthConfig> matching(List<Secret> secrets, String image) {
+        String repository =
+                ImageName.qualified(image).replaceFirst("(:[^/@]*)?(@.*)?$", "").replaceFirst(HUB_ALIAS, "docker.io");
+        return secrets.stream()
+                .flatMap(secret -> entries(secret).properties().stream())
+                .filter(entry -> covers(scope(entry.getKey()), repository + "/"))
+                .sorted(Comparator.comparing(entry -> scope(entry.getKey()), Comparator.reverseOrder()))
+                .map(entry -> auth(entry.getValue()))
+                .distinct()
+                .toList();
     }
 
-    /** Returns the entry whose registry and path are the longest prefix of the image name. */
-    static Optional<JsonNode> entry(Secret secret, String image) {
-        String name = ImageName.qualified(image);
-        JsonNode entries = secret.getData().containsKey(".dockercfg")
+    private static JsonNode entries(Secret secret) {
+        return secret.getData().containsKey(".dockercfg")
                 ? read(secret, ".dockercfg")
                 : read(secret, ".dockerconfigjson").path("auths");
-        return entries.properties().stream()
-                .filter(each -> Stream.of("/", ":", "@").anyMatch(next -> isUnder(name, scope(each.getKey()), next)))
-                .max(Comparator.comparingInt(each -> scope(each.getKey()).length()))
-                .map(Map.Entry::getValue);
     }
 
-    /**
-     * Returns whether the scope covers the image. A host followed by a port is a different registry than the bare host.
-     */
-    private static boolean isUnder(String image, String scope, String next) {
-        return image.startsWith(scope + next) && (next.equals("/") || scope.contains("/"));
+    /** A wildcard matches within one label of the host name. The port must be the same. */
+    private static boolean covers(String scope, String repository) {
+        String[] parts = (scope + "/").split("/", 2);
+        String host = Stream.of(parts[0].split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining("[^.:/]*"));
+        return Pattern.matches(host + "/" + Pattern.quote(parts[1]) + ".*", repository);
     }
 
     private static String scope(String key) {
         return key.replaceFirst("^https?://", "")
                 .replaceFirst("(/v[12])?/*$", "")
-                .replaceFirst("^(index|registry-1)\\.docker\\.io", "docker.io");
+                .replaceFirst(HUB_ALIAS, "docker.io");
     }
 
     private static JsonNode read(Secret secret, String key) {

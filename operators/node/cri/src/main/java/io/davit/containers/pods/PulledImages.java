@@ -54,7 +54,7 @@ final class PulledImages {
         }
     }
 
-    private void free(long bytes, Instant now) throws IOException {
+    synchronized void free(long bytes, Instant now) throws IOException {
         Set<String> inUse = cri.containers("").stream()
                 .map(CriClient.ContainerItem::imageId)
                 .collect(Collectors.toSet());

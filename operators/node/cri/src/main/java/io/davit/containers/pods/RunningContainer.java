@@ -32,6 +32,8 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
     private final HandlerRunner handlerRunner;
     private final List<Thread> stopping = new ArrayList<>();
     private @Nullable Prober probes;
+    private volatile @Nullable Thread preStop;
+    private volatile boolean postStartFailed;
     private Instant deadline = Instant.MAX;
 
     RunningContainer(NodeContext node, Pod pod, Container container, String id) {
@@ -48,14 +50,14 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
 
     /** Returns the container's state. The first call starts the probes. */
     synchronized ContainerRuntime.Running state(ContainerStatus reported) {
-        if (probes == null && stopping.isEmpty()) {
-            probes = new Prober(container, reported, handlerRunner::probe, this, node.cluster()::now);
+        if (probes == null) {
+            probes = new Prober(container, reported, handlerRunner, this, node.cluster()::now);
         }
         boolean finishes =
                 pod.getSpec().getInitContainers().contains(container) && !"Always".equals(container.getRestartPolicy());
         return new ContainerRuntime.Running(
-                probes != null && probes.isStarted(),
-                probes != null && probes.isReady() && !finishes,
+                probes.isStarted(),
+                probes.isReady() && !finishes && !postStartFailed,
                 Optional.empty(),
                 Optional.empty());
     }
@@ -65,8 +67,9 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
         LifecycleHandler hook = container.getLifecycle() == null
                 ? null
                 : container.getLifecycle().getPostStart();
-        if (hook != null && handlerRunner.hook(hook, Duration.ofMinutes(10)).isPresent()) {
+        if (hook != null && !handlerRunner.hook(hook, Duration.ofMinutes(10))) {
             node.events(pod).warning("FailedPostStartHook", "PostStartHook failed");
+            postStartFailed = true;
             restart("FailedPostStartHook", null);
         }
     }
@@ -87,29 +90,41 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
      */
     synchronized void stop(String message, Instant by) {
         if (by.isBefore(deadline)) {
-            boolean first = stopping.isEmpty();
             deadline = by;
-            if (first) {
-                node.events(pod).normal("Killing", message);
-            }
-            stopping.add(Thread.ofVirtual().name("stop-container").start(() -> terminate(first, by)));
-            if (probes != null) {
-                probes.close();
-            }
+            Thread hook = preStop(message, by);
+            stopping.add(Thread.ofVirtual().name("stop-container").start(() -> terminate(hook, by)));
         }
     }
 
-    private void terminate(boolean withHook, Instant by) {
+    /** Starts the {@code preStop} hook unless it was started before, and returns its thread. */
+    synchronized Thread preStop(String message, Instant by) {
+        if (preStop == null) {
+            node.events(pod).normal("Killing", message);
+            preStop = Thread.ofVirtual().name("pre-stop").start(() -> runPreStop(by));
+            stopping.add(preStop);
+        }
+        return preStop;
+    }
+
+    private void runPreStop(Instant by) {
+        LifecycleHandler hook = container.getLifecycle() == null
+                ? null
+                : container.getLifecycle().getPreStop();
         try {
-            LifecycleHandler hook = container.getLifecycle() == null
-                    ? null
-                    : container.getLifecycle().getPreStop();
-            if (withHook
-                    && hook != null
+            if (hook != null
                     && left(by) > 0
-                    && handlerRunner.hook(hook, Duration.ofSeconds(left(by))).isPresent()) {
+                    && !handlerRunner.hook(hook, Duration.ofSeconds(left(by)))
+                    && !Thread.interrupted()) {
                 node.events(pod).warning("FailedPreStopHook", "PreStopHook failed");
             }
+        } catch (InterruptedException e) {
+            LOG.trace("The preStop hook was canceled");
+        }
+    }
+
+    private void terminate(Thread hook, Instant by) {
+        try {
+            var _ = hook.join(Duration.between(node.cluster().now(), by));
             while (!signal(by)) {
                 Thread.sleep(RETRY);
             }
@@ -134,8 +149,13 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
     }
 
     @Override
-    public void failed(String probe, String output) {
-        node.events(pod).warning("Unhealthy", probe + " probe failed: " + output);
+    public void warn(String reason, String message) {
+        node.events(pod).warning(reason, message);
+    }
+
+    @Override
+    public boolean isTerminating() {
+        return preStop != null;
     }
 
     @Override

@@ -23,10 +23,12 @@ import io.davit.node.ContainerRuntime.Unprepared;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.node.v1.RuntimeClass;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -37,6 +39,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +53,7 @@ final class RunningPod implements AutoCloseable {
     private static final int KEPT_RUNS = 2;
 
     private static final int LONGEST_MESSAGE = 4096;
+    private static final int LONGEST_MESSAGES_OF_POD = 12 * 1024;
     private static final int KILLED = 137;
 
     private final NodeContext node;
@@ -164,7 +169,7 @@ final class RunningPod implements AutoCloseable {
         }
         int attempt = sandboxes.isEmpty() ? 0 : sandboxes.getLast().attempt() + 1;
         String id = cri.runSandbox(new PodConfigs(pod, node).sandbox(attempt), handler(pod));
-        return new SandboxItem(id, CriClient.Owner.of(pod), attempt, true);
+        return new SandboxItem(id, CriClient.Owner.of(pod), attempt, true, Map.of());
     }
 
     private String handler(Pod pod) {
@@ -238,6 +243,7 @@ final class RunningPod implements AutoCloseable {
             }
             return new StartFailed("CreateContainerError", String.valueOf(e.getMessage()));
         }
+        PodLogs.link(CriClient.Owner.of(pod), container.getName(), id, attempt);
         starts.add(Map.entry("Created", "Container created"));
         Start start = run(pod, container, id);
         removeOldRuns(pod, container);
@@ -283,7 +289,7 @@ final class RunningPod implements AutoCloseable {
         for (ContainerItem old : before.subList(0, Math.max(0, before.size() - (KEPT_RUNS - 1)))) {
             Optional<ContainerDetails> details = cri.container(old.id());
             cri.removeContainer(old.id());
-            details.ifPresent(found -> new CriLogFile(found.log()).delete());
+            details.ifPresent(found -> PodLogs.remove(found.log()));
             var _ = PodConfigs.terminationLog(node.directory().of(pod), old.name(), old.attempt())
                     .toFile()
                     .delete();
@@ -337,7 +343,14 @@ final class RunningPod implements AutoCloseable {
                     noticed,
                     Optional.of("The container could not be located when the pod was terminated"));
         }
-        String message = (details.message() + " " + terminationMessage(pod, container, details)).strip();
+        String message = Stream.of(details.message(), terminationMessage(pod, container, details))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(": "));
+        PodSpec spec = pod.getSpec();
+        int share = LONGEST_MESSAGES_OF_POD
+                / (spec.getContainers().size()
+                        + spec.getInitContainers().size()
+                        + spec.getEphemeralContainers().size());
         String reason = details.reason().isEmpty()
                 ? Ended.with(details.exitCode(), noticed).reason()
                 : details.reason();
@@ -345,12 +358,14 @@ final class RunningPod implements AutoCloseable {
                 details.exitCode(),
                 reason,
                 details.finished(),
-                Optional.of(message).filter(text -> !text.isEmpty()));
+                Optional.of(message.substring(0, Math.min(message.length(), share)))
+                        .filter(text -> !text.isEmpty()));
     }
 
     private String terminationMessage(Pod pod, Container container, ContainerDetails details) {
-        try (InputStream in = Files.newInputStream(
-                PodConfigs.terminationLog(node.directory().of(pod), container.getName(), details.attempt()))) {
+        Path file = PodConfigs.terminationLog(node.directory().of(pod), container.getName(), details.attempt());
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(Math.max(0, Files.size(file) - LONGEST_MESSAGE));
             String written = new String(in.readNBytes(LONGEST_MESSAGE), UTF_8);
             boolean fromLog = written.isEmpty()
                     && details.exitCode() != 0
@@ -361,7 +376,7 @@ final class RunningPod implements AutoCloseable {
         }
     }
 
-    private RunningContainer running(Pod pod, Container container, String id) {
+    RunningContainer running(Pod pod, Container container, String id) {
         return running.computeIfAbsent(id, any -> new RunningContainer(node, pod, container, id));
     }
 

@@ -10,6 +10,7 @@ import io.davit.containers.linux.NodeException;
 import io.fabric8.kubernetes.api.model.AppArmorProfile;
 import io.fabric8.kubernetes.api.model.Capabilities;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -68,12 +69,14 @@ public final class SecurityContextMapper {
             "net.ipv4.tcp_rmem",
             "net.ipv4.tcp_wmem");
 
+    private final ObjectMeta meta;
     private final PodSpec spec;
     private final PodSecurityContext shared;
     private final Path profiles;
 
     /** @param profiles the directory of seccomp profiles of type {@code Localhost} */
     public SecurityContextMapper(Pod pod, Path profiles) {
+        this.meta = pod.getMetadata();
         this.spec = pod.getSpec();
         this.shared = Objects.requireNonNullElseGet(spec.getSecurityContext(), PodSecurityContext::new);
         this.profiles = profiles;
@@ -95,15 +98,20 @@ public final class SecurityContextMapper {
         return context.build();
     }
 
+    /** Returns a sysctl of the pod that could affect other pods. The node does not admit such a pod. */
+    public static Optional<String> forbiddenSysctl(PodSpec spec) {
+        return Stream.ofNullable(spec.getSecurityContext())
+                .flatMap(context -> context.getSysctls().stream())
+                .map(each -> each.getName().replace('/', '.'))
+                .filter(name -> !SAFE_SYSCTLS.contains(name)
+                        || Boolean.TRUE.equals(name.startsWith("net.") ? spec.getHostNetwork() : spec.getHostIPC()))
+                .findFirst();
+    }
+
     Map<String, String> sysctls() {
         Map<String, String> all = new TreeMap<>();
         for (Sysctl each : shared.getSysctls()) {
-            String name = each.getName().replace('/', '.');
-            if (!SAFE_SYSCTLS.contains(name)
-                    || Boolean.TRUE.equals(name.startsWith("net.") ? spec.getHostNetwork() : spec.getHostIPC())) {
-                throw new NodeException("forbidden sysctl: \"" + name + "\" not allowlisted");
-            }
-            all.put(name, Objects.requireNonNullElse(each.getValue(), ""));
+            all.put(each.getName().replace('/', '.'), Objects.requireNonNullElse(each.getValue(), ""));
         }
         return all;
     }
@@ -118,7 +126,11 @@ public final class SecurityContextMapper {
         SecurityContext own = own(container);
         Long user = either(own.getRunAsUser(), shared.getRunAsUser());
         if (Boolean.TRUE.equals(either(own.getRunAsNonRoot(), shared.getRunAsNonRoot()))) {
-            requireNonRoot(user, image);
+            requireNonRoot(
+                    user,
+                    image,
+                    " (pod: \"%s_%s(%s)\", container: %s)"
+                            .formatted(meta.getName(), meta.getNamespace(), meta.getUid(), container.getName()));
         }
         if (user == null && image.userName().isEmpty()) {
             user = image.uid().orElse(0L);
@@ -159,17 +171,18 @@ public final class SecurityContextMapper {
         return context.build();
     }
 
-    private static void requireNonRoot(@Nullable Long user, CriClient.Image image) {
+    private static void requireNonRoot(@Nullable Long user, CriClient.Image image, String where) {
         if (user != null && user == 0) {
-            throw new NodeException("container's runAsUser breaks non-root policy");
+            throw new NodeException("container's runAsUser breaks non-root policy" + where);
         }
         if (user == null && !image.userName().isEmpty()) {
             throw new NodeException(
                     "container has runAsNonRoot and image has non-numeric user (%s), cannot verify user is non-root"
-                            .formatted(image.userName()));
+                                    .formatted(image.userName())
+                            + where);
         }
         if (user == null && image.uid().orElse(0L) == 0) {
-            throw new NodeException("container has runAsNonRoot and image will run as root");
+            throw new NodeException("container has runAsNonRoot and image will run as root" + where);
         }
     }
 

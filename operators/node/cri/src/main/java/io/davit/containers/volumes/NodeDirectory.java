@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /** The layout of the agent's directory for pod data. All paths are absolute, as the runtime requires. */
 public record NodeDirectory(Path root) {
 
-    /** Returns the directory for a pod's volumes, logs and hosts file. Its name identifies the pod after a restart. */
+    /** Returns the directory for a pod's volumes and hosts file. Its name identifies the pod after a restart. */
     public Path of(Owner owner) {
-        return pods().resolve(owner.pod().namespace() + "_" + owner.pod().name() + "_" + owner.uid());
+        return pods().resolve(owner.directoryName());
     }
 
     public Path of(Pod pod) {

@@ -165,7 +165,7 @@ public final class PodVolumes {
             return new Source(claimed(pod, pod.getMetadata().getName() + "-" + volume.getName()), false);
         }
         throw new NodeException(
-                "this node supports configMap, secret, downwardAPI, projected, emptyDir, hostPath and claims");
+                "this node supports only configMap, secret, downwardAPI, projected, emptyDir, hostPath and PVC volumes");
     }
 
     private Path claimed(Pod pod, String claim) throws IOException {

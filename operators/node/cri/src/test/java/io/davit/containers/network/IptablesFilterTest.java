@@ -28,6 +28,7 @@ class IptablesFilterTest {
                 List.of("10.244.0.0/24"),
                 List.of(),
                 List.of(),
+                List.of(),
                 Map.of(Direction.INGRESS, Map.of("10.244.0.5", List.of(allowed)))));
     }
 

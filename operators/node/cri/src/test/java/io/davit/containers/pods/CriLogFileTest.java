@@ -1,5 +1,6 @@
 package io.davit.containers.pods;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.node.access.LogConsumer;
@@ -33,8 +34,8 @@ class CriLogFileTest {
         Iterator<Step> next = List.of(steps).iterator();
         log.read(new LogConsumer() {
             @Override
-            public void line(Instant time, String text) {
-                lines.add(text);
+            public void write(Instant time, byte[] content) {
+                lines.add(new String(content, UTF_8));
             }
 
             @Override
@@ -59,14 +60,14 @@ class CriLogFileTest {
     }
 
     @Test
-    void joinsPartsAndWaitsForTheEndOfAnEntry() throws Exception {
+    void keepsPartsAndWaitsForTheEndOfAnEntry() throws Exception {
         Path file = folder.resolve("0.log");
 
         assertThat(follow(
                         new CriLogFile(file),
                         () -> append(file, TIME + "stdout P grü\n" + TIME + "stdout F ß"),
                         () -> append(file, " dich\n" + TIME + "stderr F \n")))
-                .containsExactly("grüß dich", "");
+                .containsExactly("grü", "ß dich\n", "\n");
     }
 
     @Test
@@ -74,8 +75,8 @@ class CriLogFileTest {
         Path file = folder.resolve("0.log");
         append(file, TIME + "stdout F first\n" + TIME + "stdout P <h1>Ahoy</h1>\n");
 
-        assertThat(follow(new CriLogFile(file), () -> {})).containsExactly("first", "<h1>Ahoy</h1>");
-        assertThat(new CriLogFile(file).end()).endsWith("<h1>Ahoy</h1>\n");
+        assertThat(follow(new CriLogFile(file), () -> {})).containsExactly("first\n", "<h1>Ahoy</h1>");
+        assertThat(new CriLogFile(file).end()).isEqualTo("first\n<h1>Ahoy</h1>");
     }
 
     @Test
@@ -94,7 +95,7 @@ class CriLogFileTest {
 
         assertThat(reopened).hasValue(1);
         assertThat(Files.size(file)).isLessThan(100);
-        assertThat(lines).hasSize(702).startsWith("first").endsWith("last");
+        assertThat(lines).hasSize(702).startsWith("first\n").endsWith("last\n");
         assertThat(follow(log, () -> {})).hasSize(702);
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.containers.cri.CriClient;
+import io.davit.containers.cri.CriProto.AuthConfig;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,21 +42,26 @@ class ImagesTest {
     @CsvSource({
         "nginx, hub",
         "registry.example/web, registry",
-        "registry.example/team/web:1, team",
+        "registry.example/team/web:1, team registry",
+        "registry.example/team:1@sha256:00, team registry",
+        "index.docker.io/shop/web, hub",
+        "eu.registry.example/web, wildcard",
+        "a.eu.registry.example/web, ''",
+        "eu.registry.example:5000/web, ''",
         "registry.example/teammate/web, registry",
-        "registry.example:5000/web, none",
-        "registry.example.other/web, none"
+        "registry.example:5000/web, ''",
+        "registry.example.other/web, ''"
     })
     void credentialsGoOnlyToTheirRegistry(String image, String user) {
         String config = """
-                {"auths": {"https://index.docker.io/v1/": {"username": "hub"}, "registry.example": {"username": "registry"}, "registry.example/team": {"username": "team"}}}""";
+                {"auths": {"https://index.docker.io/v1/": {"username": "hub"}, "registry.example": {"username": "registry"}, "registry.example/team": {"username": "team"}, "*.registry.example": {"username": "wildcard"}}}""";
         Secret secret = new SecretBuilder()
                 .addToData(".dockerconfigjson", Base64.getEncoder().encodeToString(config.getBytes(UTF_8)))
                 .build();
 
-        assertThat(PullSecrets.entry(secret, image)
-                        .map(entry -> entry.path("username").asText())
-                        .orElse("none"))
+        assertThat(PullSecrets.matching(List.of(secret), image).stream()
+                        .map(AuthConfig::getUsername)
+                        .collect(Collectors.joining(" ")))
                 .isEqualTo(user);
     }
 

@@ -1,5 +1,7 @@
 package io.davit.node.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -16,7 +18,12 @@ import java.util.Optional;
 public interface LogConsumer {
 
     /** Receives one line, without its newline. */
-    void line(Instant time, String text) throws IOException;
+    default void line(Instant time, String text) throws IOException {
+        write(time, (text + "\n").getBytes(UTF_8));
+    }
+
+    /** Receives a line with its newline, or a part of a line without one. */
+    void write(Instant time, byte[] content) throws IOException;
 
     /**
      * Returns the time up to which lines should be emitted next, or empty when done. Blocks if the reader follows the

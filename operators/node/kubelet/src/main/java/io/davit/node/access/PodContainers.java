@@ -14,6 +14,18 @@ public final class PodContainers {
 
     private PodContainers() {}
 
+    /** Returns the init and app containers. */
+    public static Stream<Container> declared(Pod pod) {
+        return Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream());
+    }
+
+    /** Returns the sidecars and app containers. */
+    public static Stream<Container> longRunning(Pod pod) {
+        return Stream.concat(
+                pod.getSpec().getInitContainers().stream().filter(each -> "Always".equals(each.getRestartPolicy())),
+                pod.getSpec().getContainers().stream());
+    }
+
     public static Optional<Container> find(Pod pod, String name) {
         return Stream.of(
                         pod.getSpec().getContainers().stream(),

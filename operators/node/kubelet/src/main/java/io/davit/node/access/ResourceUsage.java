@@ -16,11 +16,19 @@ public interface ResourceUsage {
         return Optional.empty();
     }
 
-    /** CPU usage in nanocores and memory usage in bytes. */
-    record Amount(long nanoCores, long bytes) {
+    /**
+     * CPU usage in nanocores and memory usage in bytes.
+     *
+     * @param cpuNanos the cumulative CPU time; 0 if it is not measured
+     */
+    record Amount(long nanoCores, long bytes, long cpuNanos) {
+
+        public Amount(long nanoCores, long bytes) {
+            this(nanoCores, bytes, 0);
+        }
 
         public Amount plus(Amount other) {
-            return new Amount(nanoCores + other.nanoCores, bytes + other.bytes);
+            return new Amount(nanoCores + other.nanoCores, bytes + other.bytes, cpuNanos + other.cpuNanos);
         }
     }
 }

@@ -45,6 +45,22 @@ record NodeFit(Node node, Collection<PodFootprint> present) {
         return missing;
     }
 
+    /**
+     * Returns why a pod cannot be resized: {@code Infeasible} if it exceeds the node, {@code Deferred} if other pods
+     * are in the way.
+     */
+    Optional<Rejection> resize(PodFootprint wanted) {
+        Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
+        return Stream.of(MEMORY, CPU)
+                .filter(resource -> wanted.of(resource) > capacity.getOrDefault(resource, 0L))
+                .findFirst()
+                .map(resource -> new Rejection(
+                        "Infeasible",
+                        "Node didn't have enough capacity: %s, requested: %d, capacity: %d"
+                                .formatted(resource, wanted.of(resource), capacity.getOrDefault(resource, 0L))))
+                .or(() -> resources(wanted).map(lack -> new Rejection("Deferred", lack.message())));
+    }
+
     private long used(String resource) {
         return present.stream().mapToLong(each -> each.of(resource)).sum();
     }

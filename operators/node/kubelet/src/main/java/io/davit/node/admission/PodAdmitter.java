@@ -48,6 +48,24 @@ public final class PodAdmitter {
         return rejection;
     }
 
+    /** Reserves the changed resources of an admitted pod, or returns why its resize must wait. */
+    public synchronized Optional<Rejection> resize(Pod pod) {
+        String uid = pod.getMetadata().getUid();
+        String node = pod.getSpec().getNodeName();
+        PodFootprint wanted = PodFootprint.of(pod.getSpec());
+        if (wanted.equals(on(node).getOrDefault(uid, wanted))) {
+            return Optional.empty();
+        }
+        Map<String, PodFootprint> others = new HashMap<>(on(node));
+        others.remove(uid);
+        Optional<Rejection> rejection =
+                nodes.get(new Key(null, node)).flatMap(found -> new NodeFit(found, others.values()).resize(wanted));
+        if (rejection.isEmpty()) {
+            on(node).put(uid, wanted);
+        }
+        return rejection;
+    }
+
     /**
      * Returns the node's shortfall for the pod by resource, or an empty map if the pod is also rejected for another
      * reason.
@@ -83,7 +101,10 @@ public final class PodAdmitter {
 
     private void accept(Pod pod) {
         if (!hasEnded(pod) && pod.getSpec().getNodeName() != null) {
-            on(pod.getSpec().getNodeName()).put(pod.getMetadata().getUid(), PodFootprint.of(pod.getSpec()));
+            on(pod.getSpec().getNodeName())
+                    .put(
+                            pod.getMetadata().getUid(),
+                            PodFootprint.of(AllocatedResources.applyTo(pod).getSpec()));
         }
     }
 

@@ -16,7 +16,9 @@ import io.fabric8.kubernetes.api.model.ServicePort;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * A container's environment: Service variables, then {@code envFrom} in order, then {@code env}. Later entries win.
  *
  * @see <a
- *     href="https://kubernetes.io/docs/tasks/inject-data-application/define-interdependent-environment-variables/">Dependent
+ *     href="https://kubernetes.io/docs/tasks/inject-data-application/define-interdependent-environment-variables/">Depe
+ * ndent
  *     variables</a>
  */
 public final class ContainerEnvironment {
@@ -121,6 +124,17 @@ public final class ContainerEnvironment {
      * escapes a dollar sign.
      */
     public String expand(String text) {
+        return expand(text, own, services);
+    }
+
+    /** Expands references in a probe's command. As in the kubelet, a variable with {@code valueFrom} is empty there. */
+    public static List<String> expandStatic(List<String> command, Container container) {
+        Map<String, String> values = new HashMap<>();
+        container.getEnv().forEach(each -> values.put(each.getName(), Objects.requireNonNullElse(each.getValue(), "")));
+        return command.stream().map(word -> expand(word, values, Map.of())).toList();
+    }
+
+    private static String expand(String text, Map<String, String> own, Map<String, String> services) {
         return REFERENCE
                 .matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(

@@ -1,5 +1,6 @@
 package io.davit.node.eviction;
 
+import io.davit.node.access.PodContainers;
 import io.davit.node.access.ResourceUsage;
 import io.davit.operator.runtime.match.PodRequests;
 import io.fabric8.kubernetes.api.model.Container;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * A starved resource that makes a node evict pods one at a time.
@@ -23,7 +25,7 @@ import java.util.Optional;
  */
 public record ResourcePressure(String resource, Optional<String> threshold) {
 
-    private static final String DISK = "ephemeral-storage";
+    private static final String DISK = EphemeralStorage.RESOURCE;
 
     public static ResourcePressure ofMemory() {
         return new ResourcePressure(PodRequests.MEMORY, Optional.of("100Mi"));
@@ -44,22 +46,29 @@ public record ResourcePressure(String resource, Optional<String> threshold) {
      * highest usage.
      */
     public Optional<Pod> victim(Collection<Pod> running, ResourceUsage usage) {
-        return running.stream()
-                .filter(pod -> !CriticalPods.is(pod))
-                .min(Comparator.comparing((Pod pod) -> excess(pod, usage) <= 0)
-                        .thenComparing(CriticalPods::priority)
-                        .thenComparing(pod -> -excess(pod, usage))
-                        .thenComparing(pod -> pod.getMetadata().getUid()));
-    }
-
-    /** Returns the amount by which a pod's usage exceeds its requests. */
-    private long excess(Pod pod, ResourceUsage usage) {
-        return resource.equals(PodRequests.MEMORY)
-                ? pod.getSpec().getContainers().stream()
+        return victimBy(
+                running,
+                pod -> resource.equals(PodRequests.MEMORY)
+                        ? PodContainers.longRunning(pod)
                                 .mapToLong(container -> usage.of(pod, container).bytes())
                                 .sum()
-                        - PodRequests.of(pod.getSpec(), Map.of()).getOrDefault(PodRequests.MEMORY, 0L)
-                : 0;
+                        : 0);
+    }
+
+    /** Returns the next pod to evict, given how much of this resource each pod uses. */
+    public Optional<Pod> victimBy(Collection<Pod> running, ToLongFunction<Pod> used) {
+        record Candidate(Pod pod, long excess) {}
+        return running.stream()
+                .filter(pod -> !CriticalPods.is(pod))
+                .map(pod -> new Candidate(
+                        pod,
+                        used.applyAsLong(pod)
+                                - PodRequests.of(pod.getSpec(), Map.of()).getOrDefault(resource, 0L)))
+                .min(Comparator.comparing((Candidate each) -> each.excess() <= 0)
+                        .thenComparing(each -> CriticalPods.priority(each.pod()))
+                        .thenComparing(each -> -each.excess())
+                        .thenComparing(each -> each.pod().getMetadata().getUid()))
+                .map(Candidate::pod);
     }
 
     /** Returns the eviction reason and messages for the victim. */

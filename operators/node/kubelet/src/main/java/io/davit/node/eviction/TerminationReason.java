@@ -1,5 +1,7 @@
 package io.davit.node.eviction;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The reason why a node terminates a pod.
  *
@@ -14,7 +16,19 @@ public record TerminationReason(String reason, String message, String disruption
             "Preempted in order to admit critical pod",
             "Pod was preempted by Kubelet to accommodate a critical pod.");
 
+    private static final String EVICTED = "Evicted";
+
     static TerminationReason evicted(String message) {
-        return new TerminationReason("Evicted", message, message);
+        return new TerminationReason(EVICTED, message, message);
+    }
+
+    /** Exceeding its own limit is the pod's fault, so it is not a disruption. */
+    static TerminationReason overLimit(String message) {
+        return new TerminationReason(EVICTED, message, "");
+    }
+
+    /** Returns whether this is the reason of a pod that was evicted to free resources. */
+    public static boolean isEviction(@Nullable String reason) {
+        return EVICTED.equals(reason);
     }
 }

@@ -93,6 +93,10 @@ final class ContainerLookup {
     }
 
     private static ContainerInstance ended(Pod pod, Container container, ContainerStateTerminated end) {
+        if (end.getStartedAt() == null) {
+            throw HttpStatusException.badRequest("container \"%s\" in pod \"%s\" is terminated"
+                    .formatted(container.getName(), pod.getMetadata().getName()));
+        }
         return new ContainerInstance(
                 pod,
                 container,

@@ -52,7 +52,20 @@ public final class KubeletApi {
             case "exec" -> exec(request, ContainerLookup.running(pod(path), part(path, 3)));
             case "attach" -> attach(request, ContainerLookup.running(pod(path), part(path, 3)));
             case "portForward" -> new PortForwarder(access, runningPod(path)).serve(request);
-            case "stats" -> request.respond(200, "application/json", StatsSummary.of(node, around, access.usage()));
+            case "stats" ->
+                request.respond(
+                        200,
+                        "application/json",
+                        StatsSummary.of(node, around, access.usage()).toString());
+            case "metrics" -> {
+                if (!part(path, 1).equals("resource")) {
+                    throw missing();
+                }
+                request.respond(
+                        200,
+                        ResourceMetrics.CONTENT_TYPE,
+                        ResourceMetrics.of(StatsSummary.of(node, around, access.usage())));
+            }
             default -> throw missing();
         }
     }

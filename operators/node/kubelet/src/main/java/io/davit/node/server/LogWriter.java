@@ -35,7 +35,7 @@ final class LogWriter implements LogConsumer {
     private final Supplier<ContainerInstance> run;
     private final InstantSource clock;
     private final OutputStream to;
-    private final Deque<byte[]> tail = new ArrayDeque<>();
+    private final Deque<Entry> tail = new ArrayDeque<>();
     private final ByteArrayOutputStream waiting = new ByteArrayOutputStream();
     private final Instant since;
     private long left;
@@ -43,6 +43,10 @@ final class LogWriter implements LogConsumer {
     private boolean past = true;
     private @Nullable Instant told;
     private boolean last;
+    private boolean atLineStart = true;
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Entry(Instant time, byte[] content) {}
 
     /** Thrown when the requested byte limit is reached. */
     static final class LimitReached extends IOException {
@@ -68,28 +72,30 @@ final class LogWriter implements LogConsumer {
     }
 
     @Override
-    public void line(Instant time, String text) throws IOException {
-        if (time.isBefore(since)) {
+    public void write(Instant time, byte[] content) throws IOException {
+        if (time.isBefore(since) || content.length == 0) {
             return;
         }
-        String line = options.timestamps() ? TIME.format(time) + " " + text + "\n" : text + "\n";
-        byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         if (past && options.tailLines().isPresent()) {
-            keep(bytes, options.tailLines().getAsLong());
-        } else {
-            write(bytes);
+            keep(new Entry(time, content), options.tailLines().getAsLong());
+            return;
         }
+        if (options.timestamps() && atLineStart) {
+            append((TIME.format(time) + " ").getBytes(StandardCharsets.UTF_8));
+        }
+        atLineStart = content[content.length - 1] == '\n';
+        append(content);
     }
 
-    private void keep(byte[] line, long most) {
-        tail.add(line);
-        tailBytes += line.length;
+    private void keep(Entry entry, long most) {
+        tail.add(entry);
+        tailBytes += entry.content().length;
         while (tail.size() > most || tailBytes > LARGEST_TAIL) {
-            tailBytes -= tail.remove().length;
+            tailBytes -= tail.remove().content().length;
         }
     }
 
-    private void write(byte[] line) throws IOException {
+    private void append(byte[] line) throws IOException {
         int length = (int) Math.min(left, line.length);
         waiting.write(line, 0, length);
         left -= length;
@@ -114,7 +120,8 @@ final class LogWriter implements LogConsumer {
         if (told != null) {
             past = false;
             while (!tail.isEmpty()) {
-                write(tail.remove());
+                Entry entry = tail.remove();
+                write(entry.time(), entry.content());
             }
             flush();
             if (last || !options.follow()) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.node.access.ClusterView;
+import io.davit.node.access.PodContainers;
 import io.davit.node.access.ResourceUsage;
 import io.davit.node.access.ResourceUsage.Amount;
 import io.fabric8.kubernetes.api.model.Container;
@@ -24,7 +25,7 @@ final class StatsSummary {
         this.usage = usage;
     }
 
-    static String of(String node, ClusterView around, ResourceUsage usage) {
+    static ObjectNode of(String node, ClusterView around, ResourceUsage usage) {
         StatsSummary summary = new StatsSummary(around.now(), usage);
         ObjectNode all = JsonNodeFactory.instance.objectNode();
         ObjectNode ofNode = all.putObject("node").put("nodeName", node);
@@ -36,7 +37,7 @@ final class StatsSummary {
             }
         }
         summary.use(ofNode, usage.ofNode().orElse(sum));
-        return all.toString();
+        return all;
     }
 
     private Amount add(Pod pod, ObjectNode described) {
@@ -48,19 +49,16 @@ final class StatsSummary {
         described.put("startTime", pod.getStatus().getStartTime());
         ArrayNode containers = described.putArray("containers");
         Amount sum = NOTHING;
-        for (ContainerStatus status : pod.getStatus().getContainerStatuses()) {
-            if (status.getState() == null || status.getState().getRunning() == null) {
+        for (Container each : PodContainers.longRunning(pod).toList()) {
+            ContainerStatus status = PodContainers.status(pod, each.getName()).orElse(null);
+            if (status == null || status.getState() == null || status.getState().getRunning() == null) {
                 continue;
             }
             ObjectNode container = containers
                     .addObject()
                     .put("name", status.getName())
                     .put("startTime", status.getState().getRunning().getStartedAt());
-            Amount own = pod.getSpec().getContainers().stream()
-                    .filter(each -> each.getName().equals(status.getName()))
-                    .findFirst()
-                    .map((Container each) -> usage.of(pod, each))
-                    .orElse(NOTHING);
+            Amount own = usage.of(pod, each);
             use(container, own);
             sum = sum.plus(own);
         }
@@ -69,7 +67,10 @@ final class StatsSummary {
     }
 
     private void use(ObjectNode of, Amount amount) {
-        of.putObject("cpu").put("time", time).put("usageNanoCores", amount.nanoCores());
+        ObjectNode cpu = of.putObject("cpu").put("time", time).put("usageNanoCores", amount.nanoCores());
+        if (amount.cpuNanos() > 0) {
+            cpu.put("usageCoreNanoSeconds", amount.cpuNanos());
+        }
         of.putObject("memory")
                 .put("time", time)
                 .put("usageBytes", amount.bytes())

@@ -66,7 +66,9 @@ final class SimulatedUsage implements ResourceUsage {
     @Override
     public Amount of(Pod pod, Container container) {
         Group group = groups.get(Objects.requireNonNullElse(workload(pod), ""));
-        long cpu = group != null && group.shared > 0
+        long cpu = group != null
+                        && group.shared > 0
+                        && !pod.getSpec().getInitContainers().contains(container)
                 ? group.shared / group.pods / pod.getSpec().getContainers().size()
                 : annotated(pod, container, "cpu", NANO).orElseGet(() -> half(container, "cpu", NANO, LITTLE_CPU));
         long memory = annotated(pod, container, "memory", BigDecimal.ONE)

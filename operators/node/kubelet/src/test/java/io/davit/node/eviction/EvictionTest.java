@@ -9,7 +9,10 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which pods go first. Their names tell how much memory they use. */
 class EvictionTest {
@@ -80,5 +83,41 @@ class EvictionTest {
         assertThat(CriticalPodPreemption.victims(critical, Map.of("cpu", 2_300L), running))
                 .as("it would not help")
                 .isEmpty();
+    }
+
+    @Test
+    void aNodeWithoutDiskSpaceEvictsThePodFurthestOverItsRequest() {
+        List<Pod> running = List.of(
+                pod(1, "BestEffort", 0, ""),
+                pod(200, "BestEffort", 0, ""),
+                pod(900, "BestEffort", 0, "ephemeral-storage: 1Gi"));
+
+        assertThat(new ResourcePressure(EphemeralStorage.RESOURCE, Optional.empty())
+                        .victimBy(
+                                running, pod -> Long.parseLong(pod.getMetadata().getName()) * MEGABYTE))
+                .contains(running.get(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4, 0, 3, none",
+        "0, 0, 4, Usage of EmptyDir volume \"v\"",
+        "4, 4, 1, Pod ephemeral local storage",
+        "5, 0, 0, Container a exceeded"
+    })
+    void ephemeralStorageLimitsAreEnforced(long a, long b, long volume, String message) {
+        Pod pod = YAML.unmarshal("""
+                spec:
+                  volumes: [{name: v, emptyDir: {sizeLimit: "3"}}]
+                  containers:
+                  - {name: a, resources: {limits: {ephemeral-storage: "4"}}}
+                  - {name: b, resources: {limits: {ephemeral-storage: "4"}}}
+                """, Pod.class);
+
+        assertThat(new EphemeralStorage(Map.of("a", a, "b", b), Map.of("v", volume))
+                        .exceededLimit(pod)
+                        .map(TerminationReason::message)
+                        .orElse("none"))
+                .startsWith(message);
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,13 @@ public record Frontend(Service service, ServicePort port, boolean six) {
 
     public List<String> clusterIps() {
         return ofFamily(IpAddresses.ofCluster(service));
+    }
+
+    /** Returns the cluster, external and load balancer IPs. */
+    public List<String> addresses() {
+        return Stream.of(clusterIps(), externalIps(), balancerIps())
+                .flatMap(List::stream)
+                .toList();
     }
 
     List<String> externalIps() {

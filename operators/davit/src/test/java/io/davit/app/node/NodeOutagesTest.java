@@ -1,0 +1,169 @@
+package io.davit.app.node;
+
+import static io.davit.app.node.TestMachine.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.app.node.TestMachine.Daemon;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node on an ordinary machine: with podman, a small disk, and a user who starts Davit in the wrong directory. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("e2e")
+class NodeOutagesTest {
+
+    private static final int LATE = Order.DEFAULT + 1;
+    private static final String TASKS = "ctr -a containerd.sock -n k8s.io tasks list | sort";
+
+    @TempDir
+    static Path folder;
+
+    private static TestMachine machine;
+    private static Daemon up;
+
+    @BeforeAll
+    static void start() throws Exception {
+        TestMachine.requireContainers();
+        machine = new TestMachine(folder, "one");
+        machine.plugIn();
+        configureBridge("87-podman-bridge", "podman", "10.88.0.0/16");
+        machine.sh("mkdir .davit && mount -t tmpfs -o size=400m,mode=700 tmpfs .davit")
+                .ok();
+        up = machine.startNode("up", "--runtime=containerd", "--eviction-hard=nodefs.available<50%");
+        up.awaitLine("Node one is ready");
+        start("idle", "true");
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        if (machine != null) {
+            machine.close();
+        }
+    }
+
+    private static void configureBridge(String file, String name, String subnet) throws IOException {
+        Files.writeString(machine.file("cni/" + file + ".conflist"), """
+                {"cniVersion": "0.4.0", "name": "%1$s", "plugins": [{"type": "bridge", "bridge": "cni-%1$s0", "isGateway": true,
+                 "ipam": {"type": "host-local", "routes": [{"dst": "0.0.0.0/0"}], "ranges": [[{"subnet": "%2$s"}]]}}]}
+                """.formatted(name, subnet));
+    }
+
+    private static void create(String name, String script, String containerFields) {
+        machine.apply("""
+                {apiVersion: v1, kind: Pod, metadata: {name: %1$s, labels: {app: %1$s}}, spec: {terminationGracePeriodSeconds: 1, volumes: [{name: v}],
+                 containers: [{name: c, image: 'busybox:1', command: [sh, -c, '%2$s; sleep 3000'], volumeMounts: [{name: v, mountPath: /v}], %3$s}]}}
+                """.formatted(name, script, containerFields));
+    }
+
+    private static void start(String name, String script) {
+        create(name, script, "");
+        machine.kubectl("wait --for=condition=Ready --timeout=180s pod/" + name);
+    }
+
+    private static String status(String pod, String field) {
+        return machine.kubectl("get pod %s -o 'jsonpath={.status.%s}'".formatted(pod, field));
+    }
+
+    private static void assertResolvesNames(String pod) {
+        assertThat(machine.kubectl("exec " + pod + " -- nslookup -type=a kubernetes.default.svc.cluster.local"))
+                .contains("Name:");
+    }
+
+    @Test
+    void podsDoNotUsePodmansNetwork() {
+        assertThat(status("idle", "podIP")).startsWith("10.244.");
+        assertResolvesNames("idle");
+    }
+
+    @Test
+    void aUdpClientThatKeepsItsSocketReachesTheNewEndpoint() {
+        start("old", "true");
+        start("new", "true");
+        machine.kubectl("expose pod old --name statsd --protocol UDP --port 8125");
+        String address = machine.kubectl("get service statsd -o 'jsonpath={.spec.clusterIP}'");
+        Daemon client = machine.start(
+                "client",
+                List.of(
+                        "bash",
+                        "-c",
+                        "exec >/dev/udp/" + address + "/8125; for i in {1..400}; do echo count; sleep 1; done"));
+        awaitDatagram("old");
+        machine.kubectl("set selector service statsd app=new");
+        awaitDatagram("new");
+        client.kill();
+    }
+
+    /** busybox has no UDP server, but the kernel counts the datagrams for closed ports. */
+    private static void awaitDatagram(String pod) {
+        eventually(() -> assertThat(machine.kubectl("exec " + pod + " -- cat /proc/net/snmp"))
+                .containsPattern("\nUdp: \\d+ [1-9]"));
+    }
+
+    @Test
+    void theApiServersProxyRewritesLinks() {
+        start("page", "echo \"<a href=/next>\" >/v/index.html; httpd -h /v");
+        String proxy = "/api/v1/namespaces/default/pods/page:80/proxy/";
+        eventually(() -> assertThat(machine.kubectl("get --raw " + proxy)).isEqualTo("<a href=" + proxy + "next>"));
+    }
+
+    @Test
+    void aPodThatNeedsAnUnsupportedFeatureGetsAnEvent() {
+        create("rules", "true", "restartPolicy: Never");
+        eventually(() -> assertThat(machine.kubectl("get events --field-selector reason=UnsupportedFeature"))
+                .contains("pod/rules", "ignores a container's restartPolicy"));
+    }
+
+    @Test
+    @Order(LATE)
+    void podsOfAnotherCniPluginReachDns() throws IOException {
+        configureBridge("05-other", "other", "10.89.0.0/16");
+        start("bridged", "true");
+        assertThat(status("bridged", "podIP")).startsWith("10.89.");
+        assertResolvesNames("bridged");
+    }
+
+    @Test
+    @Order(LATE + 1)
+    void onlyThePodsThatFillTheDiskAreEvicted() {
+        create("limited", "dd if=/dev/zero of=/tmp/f bs=1M count=6", "resources: {limits: {ephemeral-storage: 5Mi}}");
+        eventually(
+                () -> assertThat(status("limited", "message")).contains("exceeds the total limit of containers 5Mi"));
+        create("writer", "dd if=/dev/zero of=/v/f bs=1M count=210", "");
+        eventually(() ->
+                assertThat(status("writer", "message")).startsWith("The node was low on resource: ephemeral-storage."));
+        eventually(() -> assertThat(machine.leftovers()).doesNotContain("writer", "limited"));
+        assertThat(machine.kubectl("get pods --field-selector status.phase=Failed -o name")
+                        .lines())
+                .containsExactly("pod/limited", "pod/writer");
+    }
+
+    @Test
+    @Order(LATE + 2)
+    void anotherDataDirectoryLeavesThePodsAlone() {
+        up.stop();
+        String before = machine.sh(TASKS).ok();
+
+        assertThat(machine.davit("up", "--runtime=containerd", "--data=other").output())
+                .contains("use --data " + machine.file(".davit"));
+        assertThat(machine.davit("node", "reset", "--data=other", "--force").output())
+                .contains("pods of another data directory");
+        machine.sh("umount --recursive .davit").ok();
+        assertThat(machine.davit("up", "--runtime=containerd").output()).contains("davit node reset --force");
+        assertThat(machine.sh(TASKS).ok()).contains("RUNNING").isEqualTo(before);
+
+        assertThat(machine.davit("node", "reset", "--force").ok()).startsWith("Removed");
+        assertThat(machine.sh(TASKS).ok()).doesNotContain("RUNNING");
+        assertThat(machine.file("other")).doesNotExist();
+        machine.startNode("up", "--runtime=containerd").awaitLine("Node one is ready");
+    }
+}
