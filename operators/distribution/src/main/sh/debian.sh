@@ -1,9 +1,10 @@
-# The Debian package: the files of the image davit, without its base, and a systemd unit.
+# The Debian package: the files of the image davit, without its base, and systemd units.
 
 make_debian_package() {
   local root=$layers/debian architecture version=${VERSION/-/\~} layer
   architecture=$(dpkg --print-architecture)
   cp -r "$sources/debian" "$root"
+  chmod 600 "$root/etc/default/davit-node" # it may hold a join token
   for layer in runtime davit/libraries davit/application davit/cache; do
     cp -al "$layers/$layer/." "$root/"
   done
