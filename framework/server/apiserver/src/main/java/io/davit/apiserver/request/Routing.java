@@ -23,7 +23,8 @@ public final class Routing {
         if (verbs.isEmpty()) {
             throw Statuses.noSuchPath();
         }
-        if (!verbs.contains(verb(method, path))) {
+        boolean proxied = "proxy".equals(path.subresource()) && (method.equals("HEAD") || method.equals("OPTIONS"));
+        if (!proxied && !verbs.contains(verb(method, path))) {
             throw Statuses.noSuchMethod();
         }
         if ("".equals(path.namespace()) && (path.name() != null || !method.equals("GET"))) {

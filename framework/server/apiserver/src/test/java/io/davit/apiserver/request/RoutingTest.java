@@ -50,6 +50,8 @@ class RoutingTest {
         "PUT, /api/v1/namespaces/n/pods/a/log, 405",
         "GET, /api/v1/namespaces/n/pods/a/status/more, 404",
         "GET, /api/v1/namespaces/n/pods/a/proxy/more, 200",
+        "HEAD, /api/v1/namespaces/n/pods/a/proxy/more, 200",
+        "OPTIONS, /api/v1/namespaces/n/pods/a/proxy, 200",
         "GET, /api/v1/namespaces/n/pods/a/eviction, 405",
         "POST, /api/v1/componentstatuses, 405",
         "GET, /apis/authorization.k8s.io/v1/subjectaccessreviews, 405",
