@@ -122,6 +122,8 @@
     <error-prone.warnings>-XepDisableAllWarnings</error-prone.warnings>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
+    <sigstore.version>2.0.0</sigstore.version>
+    <google-http-client.version>2.2.1</google-http-client.version>
     <guava.version>33.8.0-jre</guava.version>
     <error-prone-annotations.version>2.54.0</error-prone-annotations.version>
     <spotless.version>3.11.0</spotless.version>
@@ -165,6 +167,17 @@
         <artifactId>client-java-proto</artifactId>
         <version>${kubernetes-models.version}</version>
         <classifier>sources</classifier>
+      </dependency>
+      <dependency>
+        <groupId>dev.sigstore</groupId>
+        <artifactId>sigstore-java</artifactId>
+        <version>${sigstore.version}</version>
+      </dependency>
+      <!-- sigstore-java and Google's authentication library require different versions. -->
+      <dependency>
+        <groupId>com.google.http-client</groupId>
+        <artifactId>google-http-client</artifactId>
+        <version>${google-http-client.version}</version>
       </dependency>
       <!-- CEL and gRPC require different versions. -->
       <dependency>

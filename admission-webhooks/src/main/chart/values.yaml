@@ -34,6 +34,20 @@ policies:
   # Admit an update whose violations the object already had, unless the policy's davit.io/allow-existing-violations annotation is "false".
   allowExistingViolations: false
 
+# Access to container registries, for policies with verifyImages.
+imageVerification:
+  # The only hosts that are contacted, including those to which a registry refers for tokens and blobs: [ghcr.io, "*.githubusercontent.com"]
+  # The prefix http:// turns TLS off.
+  registries: []
+  # Names of pull secrets in the release's namespace, which are used for all pods.
+  pullSecrets: []
+  # Also use each pod's imagePullSecrets. This lets the service get every Secret and ServiceAccount in the cluster.
+  podPullSecrets: false
+  # PEM certificates to trust in addition to the public CAs: --set-file imageVerification.caBundle=ca.crt
+  caBundle: ""
+  # How long a digest remains verified without contacting its registry.
+  cacheTtl: 1h
+
 crds:
   # Install and upgrade the CRDs that policies.resources and scan.policyReports need. They are kept when the release is uninstalled.
   install: true

@@ -14,6 +14,9 @@
 {{- if $certManager }}
 {{- $_ := set $webhook "certificates" "/etc/davit/webhook" }}
 {{- end }}
+{{- if (.Values.imageVerification).registries }}
+{{- $_ := set $admission "image-verification" .Values.imageVerification }}
+{{- end }}
 {{- $spread := list (dict "maxSkew" 1 "topologyKey" "kubernetes.io/hostname" "whenUnsatisfiable" "ScheduleAnyway") -}}
 apiVersion: v1
 kind: ConfigMap

@@ -57,6 +57,11 @@ rules:
   verbs: {{ $verbs }}
 {{- end }}
 {{- end }}
+{{- if (.Values.imageVerification).podPullSecrets }}
+- apiGroups: [""]
+  resources: [secrets, serviceaccounts]
+  verbs: [get]
+{{- end }}
 {{- if or $resources (contains "authorizer" $own) }}
 - apiGroups: [authorization.k8s.io]
   resources: [subjectaccessreviews]

@@ -33,14 +33,47 @@ spec:
             type: object
             x-kubernetes-preserve-unknown-fields: true
             properties:
+              matchConstraints:
+                description: The requests to which the policy applies, by resourceRules, excludeResourceRules, namespaceSelector and objectSelector.
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              matchConditions:
+                description: Named CEL expressions that must all be true for the policy to apply.
+                type: array
+                items:
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+              variables:
+                description: Named CEL expressions that later ones can use as variables.NAME.
+                type: array
+                items:
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+              failurePolicy:
+                description: Whether an error in an expression or parameter counts against the request (Fail, the default) or not (Ignore).
+                type: string
+              paramKind:
+                description: The apiVersion and kind of the parameters.
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              mutations:
+                description: The changes, in order, each with a patchType and an applyConfiguration or jsonPatch expression.
+                type: array
+                items:
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+              reinvocationPolicy:
+                description: Whether the policy runs again after later mutations (IfNeeded) or not (Never). Required.
+                type: string
               paramRef:
                 description: Selects the parameters, as in a binding.
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
           status:
+            description: Written by the admission webhook service.
             type: object
             properties:
-              observedGeneration: {type: integer, format: int64}
+              observedGeneration: {type: integer, format: int64, description: The generation that the status describes.}
               conditions:
                 description: Ready is true if the current spec is in effect.
                 type: array

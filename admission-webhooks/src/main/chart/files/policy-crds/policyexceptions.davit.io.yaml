@@ -25,7 +25,7 @@ spec:
     - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
     schema:
       openAPIV3Schema:
-        description: Exempts objects from validating policies until a given date.
+        description: Exempts objects from policies until a given date.
         type: object
         required: [spec]
         properties:
@@ -36,7 +36,7 @@ spec:
             x-kubernetes-preserve-unknown-fields: true
             properties:
               policies:
-                description: The names of the validating policies.
+                description: The names of the validating and mutating policies.
                 type: array
                 items: {type: string}
               namespaces:
@@ -66,9 +66,10 @@ spec:
                 description: Why the exception is needed.
                 type: string
           status:
+            description: Written by the admission webhook service.
             type: object
             properties:
-              observedGeneration: {type: integer, format: int64}
+              observedGeneration: {type: integer, format: int64, description: The generation that the status describes.}
               conditions:
                 description: Ready is true if the current spec is in effect.
                 type: array

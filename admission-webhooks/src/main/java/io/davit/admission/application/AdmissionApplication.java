@@ -5,7 +5,12 @@ import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.cluster.ClusterTypes;
 import io.davit.admission.cluster.StoredWorkloads;
 import io.davit.admission.cluster.WatchedObjects;
+import io.davit.admission.image.CachingImageVerifier;
+import io.davit.admission.image.ImageVerifier;
 import io.davit.admission.library.BuiltInPolicies;
+import io.davit.admission.registry.AllowedRegistries;
+import io.davit.admission.registry.PullSecrets;
+import io.davit.admission.registry.RegistryTransport;
 import io.davit.admission.resource.PolicyController;
 import io.davit.admission.resource.PolicyDiagnostics;
 import io.davit.admission.scan.PolicyReportWriter;
@@ -23,6 +28,7 @@ import io.davit.webhook.boot.WebhookProperties;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
@@ -50,7 +56,7 @@ import org.springframework.context.annotation.Import;
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
-@EnableConfigurationProperties(AdmissionProperties.class)
+@EnableConfigurationProperties({AdmissionProperties.class, ImageVerificationProperties.class})
 @Import({ReportRoutes.class, ServiceEvents.class, AdmissionApplication.PolicyWebhooks.class})
 public class AdmissionApplication {
 
@@ -77,9 +83,33 @@ public class AdmissionApplication {
     }
 
     @Bean
-    ActivePolicies policies(AdmissionProperties properties, ObjectProvider<JavaPolicy> java) {
+    ImageVerifier imageVerifier(ImageVerificationProperties properties, ClusterClient api, KubernetesClient client) {
+        if (properties.registries().isEmpty()) {
+            return ImageVerifier.failing(image -> AllowedRegistries.rejection(image.registry()));
+        }
+        try {
+            return new CachingImageVerifier(
+                    new RegistryTransport(
+                            new AllowedRegistries(properties.registries()),
+                            Objects.requireNonNullElse(properties.caBundle(), "")),
+                    new PullSecrets(
+                            WatchedObjects.reader(api),
+                            Objects.requireNonNullElse(client.getNamespace(), "default"),
+                            properties.pullSecrets(),
+                            properties.podPullSecrets()),
+                    properties.cacheTtl(),
+                    Clock.systemUTC());
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new FailureAnalyzedException(
+                    "Cannot verify images: " + e.getMessage(),
+                    "Fix registries, caBundle or cacheTtl in the chart value imageVerification.");
+        }
+    }
+
+    @Bean
+    ActivePolicies policies(AdmissionProperties properties, ImageVerifier images, ObjectProvider<JavaPolicy> java) {
         PolicySet policies =
-                ConfiguredPolicies.read(properties, java.orderedStream().toList(), Clock.systemUTC());
+                ConfiguredPolicies.read(properties, java.orderedStream().toList(), Clock.systemUTC(), images);
         policies.warnings().forEach((name, warning) -> {
             if (!BuiltInPolicies.names().contains(name)) {
                 LOG.warn("Check the policies: {}", warning);
@@ -163,6 +193,7 @@ public class AdmissionApplication {
     @Bean
     @ConditionalOnBooleanProperty(name = "davit.admission.resources", matchIfMissing = true)
     PolicyController policyController(
+            ImageVerifier images,
             ClusterClient api,
             ActivePolicies policies,
             WatchedObjects watched,
@@ -172,7 +203,7 @@ public class AdmissionApplication {
         PolicyController controller = new PolicyController(
                 api,
                 policies,
-                resource -> ConfiguredPolicies.compile(resource, properties, Clock.systemUTC()),
+                resource -> ConfiguredPolicies.compile(resource, properties, Clock.systemUTC(), images),
                 watched,
                 diagnostics,
                 properties.failurePolicy(),

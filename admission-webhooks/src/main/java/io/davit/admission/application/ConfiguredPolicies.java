@@ -1,5 +1,6 @@
 package io.davit.admission.application;
 
+import io.davit.admission.image.ImageVerifier;
 import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
@@ -31,7 +32,7 @@ final class ConfiguredPolicies {
     /**
      * @param beans additional Java policies; one without a binding is bound with the default action
      */
-    static PolicySet read(AdmissionProperties properties, List<JavaPolicy> beans, Clock clock) {
+    static PolicySet read(AdmissionProperties properties, List<JavaPolicy> beans, Clock clock, ImageVerifier images) {
         try {
             List<Manifest> manifests =
                     new ArrayList<>(BuiltInPolicies.chosen(ready(properties), properties.parameters()));
@@ -52,7 +53,7 @@ final class ConfiguredPolicies {
             }
             List<JavaPolicy> java =
                     Stream.concat(BuiltInPolicies.JAVA.stream(), beans.stream()).toList();
-            return new PolicySet(validated(manifests, properties, java), java, clock);
+            return new PolicySet(validated(manifests, properties, java), java, clock, images);
         } catch (UnreadableManifestException e) {
             throw new FailureAnalyzedException(
                     String.valueOf(e.getMessage()),
@@ -65,12 +66,13 @@ final class ConfiguredPolicies {
      *
      * @throws UnreadableManifestException if it is invalid
      */
-    static PolicySet compile(Manifest resource, AdmissionProperties properties, Clock clock) {
+    static PolicySet compile(Manifest resource, AdmissionProperties properties, Clock clock, ImageVerifier images) {
         List<Manifest> manifests = PolicyResources.expanded(List.of(resource), properties.action());
         return new PolicySet(
                 resource.kind().equals(PolicyException.KIND) ? manifests : validated(manifests, properties, List.of()),
                 List.of(),
-                clock);
+                clock,
+                images);
     }
 
     private static List<Manifest> validated(

@@ -3,6 +3,7 @@ package io.davit.admission.check;
 import io.davit.admission.check.DryRunApiServer.Answer;
 import io.davit.admission.check.DryRunApiServer.Resource;
 import io.davit.admission.cluster.ServedResource;
+import io.davit.admission.image.ImageVerifier;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
@@ -19,6 +20,7 @@ import io.davit.policy.MatchConstraints;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,8 +45,16 @@ public final class ManifestCheck implements AutoCloseable {
      * @throws io.davit.admission.manifest.UnreadableManifestException if one of the policies is invalid
      */
     public List<CheckedManifest> check(Collection<Manifest> policies, Collection<Manifest> manifests) {
-        return checkExpanded(
-                PolicyResources.expanded(policies, Action.Deny), PolicyResources.expanded(manifests, Action.Deny));
+        List<ExpandedManifest> inputs =
+                manifests.stream().map(ExpandedManifest::of).toList();
+        Iterator<CheckedManifest> parts = checkExpanded(
+                        PolicyResources.expanded(policies, Action.Deny),
+                        inputs.stream().flatMap(each -> each.parts().stream()).toList())
+                .iterator();
+        List<CheckedManifest> checked = new ArrayList<>();
+        inputs.forEach(each -> checked.add(each.merged(parts)));
+        parts.forEachRemaining(checked::add);
+        return checked;
     }
 
     private List<CheckedManifest> checkExpanded(List<Manifest> policies, List<Manifest> manifests) {
@@ -126,7 +136,13 @@ public final class ManifestCheck implements AutoCloseable {
         }
         evaluation.policies().judge(creating(resource.resource(), object), evaluation.known()).stream()
                 .flatMap(result -> result.counting().stream()
-                        .map(each -> new Finding(result.policy(), each.action() == Action.Deny, each.message())))
+                        .map(each -> each.message().contains(ImageVerifier.OFFLINE)
+                                        && evaluation
+                                                .policies()
+                                                .verifyingImages()
+                                                .contains(result.policy())
+                                ? Finding.partlyChecked(each.message())
+                                : new Finding(result.policy(), each.action() == Action.Deny, each.message())))
                 .distinct()
                 .forEach(findings::add);
         findings.addAll(inOtherVersions(resource.resource(), object, evaluation));

@@ -119,7 +119,7 @@ public final class MutatingPolicyChain {
         String exception = invocations.isEmpty() ? "" : policies.exception(mutator.name(), request, subject);
         if (exception.isEmpty()) {
             invocations.forEach(each -> into.add(new Call(mutator, each, template != null)));
-        } else {
+        } else if (!mutator.pinsDigests()) {
             results.add(new Result(mutator.name(), List.of(), exception, Map.of(), 0));
         }
     }
@@ -128,7 +128,8 @@ public final class MutatingPolicyChain {
     private boolean invoke(Call call) {
         long began = System.nanoTime();
         List<Result.Violation> violations = call.onTemplate() ? mutateTemplate(call) : mutateObject(call);
-        if (violations != null) {
+        // The result of a policy that verifies images is that of its validation.
+        if (violations != null && !call.mutator().pinsDigests()) {
             results.add(new Result(call.mutator().name(), violations, "", Map.of(), System.nanoTime() - began));
         }
         return violations != null;

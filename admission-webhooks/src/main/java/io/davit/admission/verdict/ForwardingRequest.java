@@ -17,6 +17,11 @@ abstract class ForwardingRequest implements PolicyRequest {
         this.request = request;
     }
 
+    /** Returns the request from which another was derived. */
+    static ReviewedRequest origin(PolicyRequest request) {
+        return request instanceof ForwardingRequest derived ? origin(derived.request) : (ReviewedRequest) request;
+    }
+
     @Override
     public String operation() {
         return request.operation();

@@ -103,12 +103,16 @@ record Lookups(Map<String, Lookup> byName) {
     Map<String, PolicyExpression> connected(Map<String, PolicyExpression> declared) {
         Map<String, PolicyExpression> variables = new LinkedHashMap<>(declared);
         for (String name : byName.keySet()) {
-            String text = VARIABLE + "[" + Json.quote(name) + "]";
-            Compilation.Compiled compiled = (Compilation.Compiled)
-                    Compiler.compile(text, Declarations.none().with(VARIABLE, Type.DYN));
-            variables.put(name, new PolicyExpression.Compiled(text, compiled.program()));
+            variables.put(name, reading(VARIABLE, VARIABLE + "[" + Json.quote(name) + "]"));
         }
         return variables;
+    }
+
+    /** Compiles an expression that reads a {@linkplain PolicyRequest#variable variable of the request}. */
+    static PolicyExpression reading(String variable, String text) {
+        Compilation.Compiled compiled = (Compilation.Compiled)
+                Compiler.compile(text, Declarations.none().with(variable, Type.DYN));
+        return new PolicyExpression.Compiled(text, compiled.program());
     }
 
     /** Returns the request with the objects that the policy may read for it. */

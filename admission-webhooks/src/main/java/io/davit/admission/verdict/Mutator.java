@@ -5,10 +5,15 @@ import io.davit.policy.BoundPolicy;
 import io.davit.policy.MatchConstraints;
 import io.davit.policy.MutatingPolicy;
 import io.davit.policy.PolicyRequest;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /** A mutating policy with its bindings and options. */
 public final class Mutator {
+
+    /** Digests are pinned last, because other policies may change images. */
+    static final Comparator<Mutator> ORDER =
+            Comparator.comparing(Mutator::pinsDigests).thenComparing(Mutator::name);
 
     private final BoundPolicy<MutatingPolicy> bound;
     private final PolicyOptions options;
@@ -16,8 +21,7 @@ public final class Mutator {
 
     Mutator(BoundPolicy<MutatingPolicy> bound, PolicyOptions options) {
         MutatingPolicy policy = bound.policy();
-        this.bound = new BoundPolicy<>(
-                policy.withVariables(options.lookups().connected(policy.variables())), bound.bindings());
+        this.bound = new BoundPolicy<>(policy.withVariables(options.connected(policy.variables())), bound.bindings());
         this.options = options;
         this.constraints = options.withWorkloads(policy.constraint());
     }
@@ -28,6 +32,11 @@ public final class Mutator {
 
     public BoundPolicy<MutatingPolicy> bound() {
         return bound;
+    }
+
+    /** Returns whether this is the mutating half of a validating policy that verifies images. */
+    public boolean pinsDigests() {
+        return options.signatures() != null;
     }
 
     PolicyOptions options() {
@@ -52,6 +61,6 @@ public final class Mutator {
 
     /** Returns the request with the objects that the policy may read for it. */
     public PolicyRequest provided(PolicyRequest request, ParamResolver known) {
-        return options.lookups().provided(request, known);
+        return options.provided(request, known);
     }
 }

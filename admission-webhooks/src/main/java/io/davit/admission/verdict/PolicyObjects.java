@@ -31,6 +31,9 @@ public final class PolicyObjects {
     /** The annotation that maps variable names to the {@code apiVersion}, {@code kind} and {@code namespace} to read. */
     public static final String LOOKUPS = "davit.io/lookups";
 
+    /** The internal annotation that holds {@code spec.verifyImages} of a ValidatingPolicy once it is expanded. */
+    static final String VERIFY_IMAGES = "davit.io/verify-images";
+
     private static final String GROUP = "admissionregistration.k8s.io";
 
     private PolicyObjects() {}

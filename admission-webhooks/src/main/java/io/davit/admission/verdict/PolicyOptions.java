@@ -1,24 +1,34 @@
 package io.davit.admission.verdict;
 
+import io.davit.admission.image.ImageVerifier;
+import io.davit.admission.known.ParamResolver;
 import io.davit.admission.manifest.Manifest;
 import io.davit.model.meta.Meta;
 import io.davit.policy.MatchConstraints;
+import io.davit.policy.PolicyExpression;
+import io.davit.policy.PolicyRequest;
 import io.davit.policy.ResourceRule;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The annotations with which a policy selects behavior that the API server does not have.
  *
  * @param workloads the resources to whose pod templates the policy applies
+ * @param signatures null unless the policy verifies images
  */
-record PolicyOptions(List<Workload> workloads, boolean allowsExistingViolations, Lookups lookups) {
+record PolicyOptions(
+        List<Workload> workloads,
+        boolean allowsExistingViolations,
+        Lookups lookups,
+        @Nullable ImageSignatures signatures) {
 
-    static final PolicyOptions NONE = new PolicyOptions(List.of(), false, Lookups.NONE);
+    static final PolicyOptions NONE = new PolicyOptions(List.of(), false, Lookups.NONE, null);
 
     /** @throws io.davit.admission.manifest.UnreadableManifestException if an annotation is invalid */
-    static PolicyOptions of(Manifest policy) {
+    static PolicyOptions of(Manifest policy, ImageVerifier verifier) {
         Map<String, String> annotations = Meta.of(policy.object()).annotations();
         String existing = annotations.getOrDefault(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "false");
         if (!existing.equals("true") && !existing.equals("false")) {
@@ -29,7 +39,8 @@ record PolicyOptions(List<Workload> workloads, boolean allowsExistingViolations,
             throw invalid(policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "is only for validating policies");
         }
         List<Workload> workloads = workloads(policy, annotations.getOrDefault(PolicyObjects.POD_TEMPLATES, "false"));
-        return new PolicyOptions(workloads, existing.equals("true"), Lookups.of(policy));
+        return new PolicyOptions(
+                workloads, existing.equals("true"), Lookups.of(policy), ImageSignatures.of(policy, verifier));
     }
 
     /**
@@ -38,7 +49,10 @@ record PolicyOptions(List<Workload> workloads, boolean allowsExistingViolations,
      * @param why a phrase that follows the annotation's name
      */
     static void requireNone(Manifest policy, String why) {
-        PolicyOptions options = of(policy);
+        PolicyOptions options = of(policy, ImageVerifier.offline());
+        if (options.signatures != null) {
+            throw policy.refused("spec.verifyImages " + why);
+        }
         if (!options.workloads.isEmpty()) {
             throw invalid(policy, PolicyObjects.POD_TEMPLATES, why);
         }
@@ -48,6 +62,16 @@ record PolicyOptions(List<Workload> workloads, boolean allowsExistingViolations,
         if (!options.lookups.byName().isEmpty()) {
             throw invalid(policy, PolicyObjects.LOOKUPS, why);
         }
+    }
+
+    /** Returns a policy's variables, whose placeholders now read a {@linkplain #provided request}. */
+    Map<String, PolicyExpression> connected(Map<String, PolicyExpression> variables) {
+        return signatures == null ? lookups.connected(variables) : signatures.variables();
+    }
+
+    /** Returns the request with what the policy may read for it. */
+    PolicyRequest provided(PolicyRequest request, ParamResolver known) {
+        return signatures == null ? lookups.provided(request, known) : signatures.provided(request);
     }
 
     /** Returns a policy's constraints with additional rules for the workloads. */

@@ -25,7 +25,7 @@ public final class PolicyResources {
      * binding, and lookups are declared as variables. Other manifests are returned as they are.
      *
      * @param action for a resource without {@code validationActions}
-     * @throws io.davit.admission.manifest.UnreadableManifestException if a policy declares invalid lookups
+     * @throws io.davit.admission.manifest.UnreadableManifestException if a policy has invalid lookups or image rules
      */
     public static List<Manifest> expanded(Collection<Manifest> manifests, Action action) {
         return manifests.stream()
@@ -50,6 +50,9 @@ public final class PolicyResources {
                     binding.withObjectProperty("spec").set(field, spec.remove(field));
                 }
             }
+        }
+        if (validates) {
+            ImageSignatures.expand(resource, policy, binding);
         }
         return Stream.of(policy, binding).map(each -> new Manifest(resource.file(), resource.line(), each));
     }

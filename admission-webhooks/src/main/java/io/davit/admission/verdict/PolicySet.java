@@ -1,5 +1,6 @@
 package io.davit.admission.verdict;
 
+import io.davit.admission.image.ImageVerifier;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.ParamResolver;
 import io.davit.admission.known.RequiredObjects;
@@ -47,6 +48,11 @@ public final class PolicySet {
     private final KnownObjects given;
     private final Clock clock;
 
+    /** Compiles policies for use outside the webhook service, where no image can be verified. */
+    public PolicySet(Collection<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock) {
+        this(manifests, java, clock, ImageVerifier.offline());
+    }
+
     /**
      * Compiles the policies. A policy without a binding has no effect.
      *
@@ -55,11 +61,12 @@ public final class PolicySet {
      * @param clock determines which exceptions have expired
      * @throws io.davit.admission.manifest.UnreadableManifestException if an exception or annotation is invalid
      */
-    public PolicySet(Collection<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock) {
+    public PolicySet(
+            Collection<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock, ImageVerifier images) {
         List<ObjectNode> objects =
                 manifests.stream().map(Lookups::declared).map(Manifest::object).toList();
         List<BoundPolicy<ValidatingPolicy>> inCel = bound(objects, PolicyObjects.VALIDATING, ValidatingPolicy::of);
-        Map<String, PolicyOptions> options = options(manifests, PolicyObjects.VALIDATING);
+        Map<String, PolicyOptions> options = options(manifests, PolicyObjects.VALIDATING, images);
         inCel.forEach(each -> validators.add(
                 Validator.InCel.of(each, options.getOrDefault(each.policy().name(), PolicyOptions.NONE))));
         Map<String, List<PolicyBinding>> bindings = bindings(objects, PolicyObjects.VALIDATING);
@@ -72,11 +79,13 @@ public final class PolicySet {
             }
         }
         validators.sort(Comparator.comparing(Validator::name));
-        Map<String, PolicyOptions> ofMutators = options(manifests, PolicyObjects.MUTATING);
+        Map<String, PolicyOptions> ofMutators = options(manifests, PolicyObjects.MUTATING, images);
         mutators = bound(objects, PolicyObjects.MUTATING, MutatingPolicy::of).stream()
                 .map(each ->
                         new Mutator(each, ofMutators.getOrDefault(each.policy().name(), PolicyOptions.NONE)))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        inCel.forEach(each ->
+                addImageSignatures(each, options.getOrDefault(each.policy().name(), PolicyOptions.NONE)));
         validatorsByResource = new PoliciesByResource<>(validators, Validator::constraints);
         mutatorsByResource = new PoliciesByResource<>(mutators, Mutator::constraints);
         manifests.stream()
@@ -96,7 +105,7 @@ public final class PolicySet {
     private PolicySet(List<PolicySet> parts) {
         mutators = parts.stream()
                 .flatMap(part -> part.mutators.stream())
-                .sorted(Comparator.comparing(Mutator::name))
+                .sorted(Mutator.ORDER)
                 .toList();
         for (PolicySet part : parts) {
             validators.addAll(part.validators);
@@ -111,17 +120,30 @@ public final class PolicySet {
         clock = parts.getFirst().clock;
     }
 
+    private void addImageSignatures(BoundPolicy<ValidatingPolicy> bound, PolicyOptions options) {
+        ImageSignatures signatures = options.signatures();
+        if (signatures != null) {
+            signatures
+                    .warning()
+                    .ifPresent(warning -> warnings.put(bound.policy().name(), warning));
+            if (signatures.rule().pinsDigests()) {
+                mutators.add(new Mutator(signatures.pinning(bound), options));
+            }
+        }
+    }
+
     /** Returns a set that also has the policies and exceptions of others, but not their parameters. Compiles nothing. */
     public PolicySet with(Collection<PolicySet> others) {
         return new PolicySet(Stream.concat(Stream.of(this), others.stream()).toList());
     }
 
     /** Validates the annotations of the policies of a kind, and returns them by policy name. */
-    private static Map<String, PolicyOptions> options(Collection<Manifest> manifests, String kind) {
+    private static Map<String, PolicyOptions> options(
+            Collection<Manifest> manifests, String kind, ImageVerifier images) {
         Map<String, PolicyOptions> options = new HashMap<>();
         for (Manifest each : manifests) {
             if (PolicyObjects.is(each.object(), kind)) {
-                options.put(Meta.of(each.object()).name(), PolicyOptions.of(each));
+                options.put(Meta.of(each.object()).name(), PolicyOptions.of(each, images));
             }
         }
         return options;
@@ -250,7 +272,15 @@ public final class PolicySet {
 
     /** Returns the mutating policies, in invocation order. */
     public List<Mutator> mutating() {
-        return mutators;
+        return Collections.unmodifiableList(mutators);
+    }
+
+    /** Returns the names of the policies that verify image signatures. */
+    public List<String> verifyingImages() {
+        return validators.stream()
+                .filter(each -> each.options().signatures() != null)
+                .map(Validator::name)
+                .toList();
     }
 
     /** Returns the names of the validating and mutating policies. */

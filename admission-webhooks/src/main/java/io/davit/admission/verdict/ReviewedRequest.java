@@ -9,6 +9,7 @@ import io.davit.model.meta.Meta;
 import io.davit.policy.MatchConstraints;
 import io.davit.policy.MatchedVersion;
 import io.davit.policy.PolicyRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -28,6 +29,12 @@ public final class ReviewedRequest implements PolicyRequest {
 
     private static final String NOBODY = "system:serviceaccount:default:default";
 
+    /** Less than the webhook's timeout, after which {@code failurePolicy: Ignore} would admit the request. */
+    private static final Duration REVIEW_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Duration SCAN_TIMEOUT = Duration.ofSeconds(10);
+
+    private final long received = System.nanoTime();
     private final ObjectNode request;
     private final MatchedVersion itself;
     private final MatchedVersion sent;
@@ -138,6 +145,16 @@ public final class ReviewedRequest implements PolicyRequest {
             reviewed.owners = reviewed.ownerSource.of(reviewed);
         }
         return reviewed.owners;
+    }
+
+    /** Returns whether an API server is waiting for the result. */
+    boolean isAwaited() {
+        return request.has("uid");
+    }
+
+    /** Returns the {@link System#nanoTime()} until which policies may wait for other services. */
+    long deadline() {
+        return received + (isAwaited() ? REVIEW_TIMEOUT : SCAN_TIMEOUT).toNanos();
     }
 
     /** Replaces the request's object with a mutated one. */

@@ -56,8 +56,7 @@ sealed interface Validator {
         static InCel of(BoundPolicy<ValidatingPolicy> bound, PolicyOptions options) {
             ValidatingPolicy policy = bound.policy();
             return new InCel(
-                    new BoundPolicy<>(
-                            policy.withVariables(options.lookups().connected(policy.variables())), bound.bindings()),
+                    new BoundPolicy<>(policy.withVariables(options.connected(policy.variables())), bound.bindings()),
                     options,
                     options.withWorkloads(policy.constraint()));
         }
@@ -80,8 +79,8 @@ sealed interface Validator {
 
         @Override
         public @Nullable Said evaluate(PolicyRequest request, ParamResolver known) {
-            ValidationResults found = ValidationResults.withLazyMessages(
-                    List.of(bound), options.lookups().provided(request, known), known);
+            ValidationResults found =
+                    ValidationResults.withLazyMessages(List.of(bound), options.provided(request, known), known);
             if (found.refusals().isEmpty()
                     && found.warnings().isEmpty()
                     && found.annotations().isEmpty()) {

@@ -3,6 +3,7 @@ package io.davit.admission.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.admission.image.ImageVerifier;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicySet;
@@ -137,6 +138,9 @@ class ConfiguredPoliciesTest {
         settings.forEach((name, value) -> source.put("davit.admission." + name, value));
         source.put("davit.admission.directory", directory.toUri().toString());
         return ConfiguredPolicies.read(
-                new Binder(source).bindOrCreate("davit.admission", AdmissionProperties.class), List.of(), clock);
+                new Binder(source).bindOrCreate("davit.admission", AdmissionProperties.class),
+                List.of(),
+                clock,
+                ImageVerifier.offline());
     }
 }

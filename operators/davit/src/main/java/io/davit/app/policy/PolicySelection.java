@@ -93,6 +93,10 @@ public final class PolicySelection {
                 PolicyFiles.validated(manifests(named, Action.Deny), BuiltInPolicies.JAVA),
                 BuiltInPolicies.JAVA,
                 Clock.systemUTC());
+        if (!policies.verifyingImages().isEmpty()) {
+            throw new CommandException("only the webhook service verifies image signatures; omit "
+                    + String.join(" and ", policies.verifyingImages()));
+        }
         if (policies.validating().isEmpty()) {
             throw new CommandException("there is no validating policy among " + String.join(", ", named));
         }

@@ -1,0 +1,24 @@
+package io.davit.admission.application;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Access to container registries, for policies that verify image signatures.
+ *
+ * @param registries Hosts that may be contacted, including those to which a registry refers for tokens and blobs.
+ * @param pullSecrets Names of pull secrets in the service's namespace, which are used for all pods.
+ * @param podPullSecrets Whether to also use the pull secrets of each pod or its ServiceAccount.
+ * @param caBundle PEM certificates to trust in addition to the JDK's.
+ * @param cacheTtl How long a digest remains verified without contacting its registry.
+ */
+@ConfigurationProperties("davit.admission.image-verification")
+public record ImageVerificationProperties(
+        @DefaultValue List<String> registries,
+        @DefaultValue List<String> pullSecrets,
+        @DefaultValue("false") boolean podPullSecrets,
+        @Nullable String caBundle,
+        @DefaultValue("1h") Duration cacheTtl) {}

@@ -1,0 +1,140 @@
+package io.davit.admission.image;
+
+import com.github.benmanes.caffeine.cache.AsyncCache;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Expiry;
+import io.davit.admission.registry.AllowedRegistries;
+import io.davit.admission.registry.ImageReference;
+import io.davit.admission.registry.ImageRepository;
+import io.davit.admission.registry.PullSecrets;
+import io.davit.admission.registry.RegistryException;
+import io.davit.admission.registry.RegistryTransport;
+import io.davit.admission.signature.CosignSignatures;
+import io.davit.admission.signature.Signer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Verifies images against their registries in the background. Concurrent requests for an image share one attempt, and
+ * each allowed registry has its own workers, so that one that hangs delays no other.
+ */
+public final class CachingImageVerifier implements ImageVerifier, AutoCloseable {
+
+    private static final int WORKERS = 8;
+    private static final int MAX_QUEUED = 256;
+    private static final int MAX_CACHED = 5_000;
+
+    private final RegistryTransport transport;
+    private final PullSecrets secrets;
+    private final InstantSource clock;
+    private final Map<String, ExecutorService> workers = new ConcurrentHashMap<>();
+    private final Cache<Key, Verification> verifiedDigests;
+    private final AsyncCache<Key, Attempt> attempts;
+
+    private record Key(ImageReference image, List<Signer> signers, PullSecrets.Scope scope) {}
+
+    private record Attempt(Verification result, Instant expiry) {}
+
+    /** @param ttl how long a digest remains verified without contacting its registry */
+    public CachingImageVerifier(RegistryTransport transport, PullSecrets secrets, Duration ttl, InstantSource clock) {
+        this.transport = transport;
+        this.secrets = secrets;
+        this.clock = clock;
+        this.verifiedDigests = cache(clock).expireAfterWrite(ttl).build();
+        this.attempts = cache(clock)
+                .expireAfter(Expiry.<Key, Attempt>creating(
+                        (_, attempt) -> clock.instant().until(attempt.expiry())))
+                .buildAsync();
+    }
+
+    private static Caffeine<Object, Object> cache(InstantSource clock) {
+        return Caffeine.newBuilder()
+                .maximumSize(MAX_CACHED)
+                .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()));
+    }
+
+    @Override
+    public boolean allows(String registry) {
+        return transport.allowed().entryFor(registry).isPresent();
+    }
+
+    @Override
+    public CompletableFuture<Verification> verify(
+            ImageReference image, List<Signer> signers, String namespace, JsonNode podSpec) {
+        Key key = new Key(image, signers, secrets.scope(namespace, podSpec));
+        Verification known = verifiedDigests.getIfPresent(key);
+        if (known != null) {
+            return CompletableFuture.completedFuture(known);
+        }
+        Optional<String> entry = transport.allowed().entryFor(image.registry());
+        if (entry.isEmpty()) {
+            return failed(AllowedRegistries.rejection(image.registry()));
+        }
+        ExecutorService executor = workers.computeIfAbsent(
+                entry.get(),
+                _ -> new ThreadPoolExecutor(
+                        WORKERS,
+                        WORKERS,
+                        0,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(MAX_QUEUED),
+                        Thread.ofVirtual().name("image-verification").factory()));
+        long began = clock.millis();
+        try {
+            return attempts.get(key, (_, _) -> CompletableFuture.supplyAsync(() -> attempt(key, began), executor))
+                    .thenApply(Attempt::result);
+        } catch (RejectedExecutionException e) {
+            return failed("too many images of this registry are being verified; try again");
+        }
+    }
+
+    private static CompletableFuture<Verification> failed(String why) {
+        return CompletableFuture.completedFuture(new Verification.Failed(why));
+    }
+
+    /** Tags move and failures get fixed, but the result of a slow attempt must last until the client retries. */
+    private Attempt attempt(Key key, long began) {
+        Verification result = fetch(key);
+        return new Attempt(
+                result, clock.instant().plusMillis(Math.clamp(10 * (clock.millis() - began), 1_000, 30_000)));
+    }
+
+    private Verification fetch(Key key) {
+        ImageRepository repository =
+                new ImageRepository(transport, key.image(), () -> secrets.authorizations(key.image(), key.scope()));
+        try {
+            String digest = repository.digest();
+            Key pinned = new Key(key.image().withDigest(digest), key.signers(), key.scope());
+            Verification verified = new Verification.Verified(digest);
+            if (verifiedDigests.getIfPresent(pinned) == null) {
+                Optional<String> failure = CosignSignatures.failure(repository, digest, key.signers());
+                if (failure.isPresent()) {
+                    return new Verification.Failed(failure.get());
+                }
+                verifiedDigests.put(pinned, verified);
+            }
+            return verified;
+        } catch (RegistryException e) {
+            return new Verification.Failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public void close() {
+        workers.values().forEach(ExecutorService::shutdownNow);
+        transport.close();
+    }
+}

@@ -1,0 +1,33 @@
+package io.davit.admission.image;
+
+import io.davit.admission.registry.ImageReference;
+import io.davit.admission.signature.Signer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+
+/** Verifies the signatures of images. */
+public interface ImageVerifier {
+
+    /** The reason with which verification fails outside the webhook service. */
+    String OFFLINE = "only the webhook service verifies signatures";
+
+    /** Starts to verify an image of a pod. */
+    CompletableFuture<Verification> verify(
+            ImageReference image, List<Signer> signers, String namespace, JsonNode podSpec);
+
+    /** Returns whether a registry may be contacted. */
+    default boolean allows(String registry) {
+        return false;
+    }
+
+    static ImageVerifier offline() {
+        return failing(_ -> OFFLINE);
+    }
+
+    /** Returns a verifier that contacts no registry, and fails every image. */
+    static ImageVerifier failing(Function<ImageReference, String> why) {
+        return (image, _, _, _) -> CompletableFuture.completedFuture(new Verification.Failed(why.apply(image)));
+    }
+}

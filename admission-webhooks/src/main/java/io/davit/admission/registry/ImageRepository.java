@@ -1,0 +1,162 @@
+package io.davit.admission.registry;
+
+import com.google.common.hash.Hashing;
+import io.davit.model.json.Json;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A short session with the repository of one image, which logs in when the registry asks for it. Not thread-safe.
+ *
+ * @see <a href="https://github.com/opencontainers/distribution-spec/blob/main/spec.md">OCI Distribution Specification</a>
+ */
+public final class ImageRepository {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
+    private static final Pattern PARAMETER = Pattern.compile("(realm|service)=\"([^\"]*)\"");
+
+    private final RegistryTransport transport;
+    private final ImageReference image;
+    private final Credentials credentials;
+    private final long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    private String authorization = "";
+
+    /** Provides the {@code Authorization} headers with which to try to log in. */
+    public interface Credentials {
+        List<String> get() throws RegistryException;
+    }
+
+    public ImageRepository(RegistryTransport transport, ImageReference image, Credentials credentials) {
+        this.transport = transport;
+        this.image = image;
+        this.credentials = credentials;
+    }
+
+    /** Returns the image's digest, which for a multi-platform image is that of its index. */
+    public String digest() throws RegistryException {
+        if (image.hasDigest()) {
+            return image.version();
+        }
+        String path = "manifests/" + image.version();
+        Optional<String> reported = successful(send("HEAD", path))
+                .headers()
+                .firstValue("Docker-Content-Digest")
+                .filter(DIGEST.asMatchPredicate());
+        return reported.isPresent()
+                ? reported.get()
+                : "sha256:"
+                        + Hashing.sha256()
+                                .hashBytes(successful(send("GET", path)).body());
+    }
+
+    /** Returns the manifest with a tag, or an empty object if there is none. */
+    public JsonNode manifest(String tag) throws RegistryException {
+        HttpResponse<byte[]> response = send("GET", "manifests/" + tag);
+        return response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND ? Json.object() : json(response);
+    }
+
+    public JsonNode manifest(JsonNode descriptor) throws RegistryException {
+        return manifest(digestOf(descriptor));
+    }
+
+    public byte[] blob(JsonNode descriptor) throws RegistryException {
+        return successful(send("GET", "blobs/" + digestOf(descriptor))).body();
+    }
+
+    /** Returns the descriptors of the manifests that refer to a digest. Registries without that API keep them in a tag. */
+    public JsonNode referrers(String digest) throws RegistryException {
+        HttpResponse<byte[]> response = send("GET", "referrers/" + digest);
+        boolean unsupported = Set.of(400, 404, 405, 406).contains(response.statusCode());
+        return (unsupported ? manifest(digest.replace(':', '-')) : json(response)).path("manifests");
+    }
+
+    private static String digestOf(JsonNode descriptor) throws RegistryException {
+        String digest = descriptor.path("digest").asString("");
+        if (!DIGEST.matcher(digest).matches()) {
+            throw new RegistryException("the registry returned an invalid digest");
+        }
+        return digest;
+    }
+
+    private HttpResponse<byte[]> send(String method, String path) throws RegistryException {
+        String url = transport.allowed().url(image.registry()) + "/v2/" + image.repository() + "/" + path;
+        HttpResponse<byte[]> response = transport.send(method, url, authorization, deadline);
+        // The target of a redirect may not ask for the registry's credentials.
+        if (!isDenied(response)
+                || !authorization.isEmpty()
+                || !response.uri().getAuthority().equals(URI.create(url).getAuthority())) {
+            return response;
+        }
+        String challenge = response.headers().firstValue("WWW-Authenticate").orElse("");
+        List<String> logins = new ArrayList<>(credentials.get());
+        logins.add("");
+        for (String login : logins) {
+            authorization = challenge.toLowerCase(Locale.ROOT).startsWith("bearer ") ? bearer(challenge, login) : login;
+            response = authorization.isEmpty() ? response : transport.send(method, url, authorization, deadline);
+            if (!isDenied(response)) {
+                break;
+            }
+        }
+        return response;
+    }
+
+    /** Exchanges a login, which is empty for anonymous access, for a token. Returns an empty string if it is denied. */
+    private String bearer(String challenge, String login) throws RegistryException {
+        Map<String, String> parameters = new HashMap<>();
+        PARAMETER.matcher(challenge).results().forEach(each -> parameters.put(each.group(1), each.group(2)));
+        String realm = parameters.getOrDefault("realm", "");
+        String url = "%s%sservice=%s&scope=repository:%s:pull"
+                .formatted(
+                        realm,
+                        realm.contains("?") ? "&" : "?",
+                        URLEncoder.encode(parameters.getOrDefault("service", ""), StandardCharsets.UTF_8),
+                        image.repository());
+        HttpResponse<byte[]> response = transport.send("GET", url, login, deadline);
+        if (isDenied(response)) {
+            return "";
+        }
+        JsonNode body = json(response);
+        return "Bearer "
+                + body.path(body.hasNonNull("token") ? "token" : "access_token").asString("");
+    }
+
+    private static boolean isDenied(HttpResponse<?> response) {
+        return response.statusCode() == HttpURLConnection.HTTP_UNAUTHORIZED
+                || response.statusCode() == HttpURLConnection.HTTP_FORBIDDEN;
+    }
+
+    private static HttpResponse<byte[]> successful(HttpResponse<byte[]> response) throws RegistryException {
+        if (isDenied(response)) {
+            throw new RegistryException(
+                    "the registry denied access; check the chart values imageVerification.pullSecrets and podPullSecrets");
+        }
+        return switch (response.statusCode()) {
+            case HttpURLConnection.HTTP_OK -> response;
+            case HttpURLConnection.HTTP_NOT_FOUND -> throw new RegistryException("not found in the registry");
+            default -> throw new RegistryException("the registry returned HTTP " + response.statusCode());
+        };
+    }
+
+    private static JsonNode json(HttpResponse<byte[]> response) throws RegistryException {
+        try {
+            return Json.mapper().readTree(successful(response).body());
+        } catch (JacksonException e) {
+            throw new RegistryException("the registry returned invalid JSON");
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.davit.admission.registry;
+
+import io.davit.pki.ClientTls;
+import io.davit.pki.Pem;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
+/** Sends requests to allowed hosts, with limits on their duration and on the size of responses. */
+public final class RegistryTransport implements AutoCloseable {
+
+    private static final int MAX_BYTES = 1 << 20;
+    private static final int MAX_REDIRECTS = 4;
+    private static final String ACCEPT = String.join(
+            ", ",
+            "application/vnd.oci.image.index.v1+json",
+            "application/vnd.oci.image.manifest.v1+json",
+            "application/vnd.docker.distribution.manifest.list.v2+json",
+            "application/vnd.docker.distribution.manifest.v2+json",
+            "*/*");
+
+    private final AllowedRegistries allowed;
+    private final HttpClient client;
+
+    /** @param caBundle PEM certificates to trust in addition to the JDK's; may be empty */
+    public RegistryTransport(AllowedRegistries allowed, String caBundle) throws GeneralSecurityException {
+        this.allowed = allowed;
+        this.client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(Duration.ofSeconds(5))
+                .sslContext(ClientTls.trusting(caBundle.isBlank() ? List.of() : withDefaults(caBundle), null))
+                .build();
+    }
+
+    private static List<X509Certificate> withDefaults(String caBundle) throws GeneralSecurityException {
+        TrustManagerFactory defaults = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        defaults.init((KeyStore) null);
+        return Stream.concat(
+                        Pem.certificates(caBundle.getBytes(StandardCharsets.UTF_8)).stream(),
+                        Stream.of(((X509TrustManager) defaults.getTrustManagers()[0]).getAcceptedIssuers()))
+                .toList();
+    }
+
+    public AllowedRegistries allowed() {
+        return allowed;
+    }
+
+    /**
+     * Sends a request and follows its redirects.
+     *
+     * @param authorization empty for none; never sent to another host
+     * @param deadline in terms of {@link System#nanoTime()}
+     */
+    HttpResponse<byte[]> send(String method, String url, String authorization, long deadline) throws RegistryException {
+        try {
+            URI first = URI.create(url);
+            URI next = first;
+            for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
+                HttpRequest.Builder request = HttpRequest.newBuilder(next)
+                        .method(method, HttpRequest.BodyPublishers.noBody())
+                        .header("Accept", ACCEPT);
+                if (!authorization.isEmpty() && next.getAuthority().equals(first.getAuthority())) {
+                    request.header("Authorization", authorization);
+                }
+                HttpResponse<byte[]> response = exchange(request.build(), deadline);
+                Optional<String> location = response.headers().firstValue("Location");
+                if (response.statusCode() / 100 != 3 || location.isEmpty()) {
+                    return response;
+                }
+                next = next.resolve(location.get());
+            }
+            throw new RegistryException("the registry redirects too often");
+        } catch (IllegalArgumentException e) {
+            // Its message would quote the value.
+            throw new RegistryException("the registry returned an invalid URL or token");
+        }
+    }
+
+    private HttpResponse<byte[]> exchange(HttpRequest request, long deadline) throws RegistryException {
+        allowed.require(request.uri());
+        String host = request.uri().getHost();
+        if (deadline - System.nanoTime() < 0) {
+            throw new RegistryException("the registry is too slow");
+        }
+        Future<HttpResponse<byte[]>> response = client.sendAsync(
+                request, HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_BYTES));
+        try {
+            return response.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw new RegistryException("the request to " + host + " failed: " + e.getCause());
+        } catch (TimeoutException e) {
+            throw new RegistryException("the request to " + host + " timed out");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RegistryException("the service is shutting down");
+        } finally {
+            response.cancel(true);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+}

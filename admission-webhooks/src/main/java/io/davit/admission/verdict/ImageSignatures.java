@@ -1,0 +1,186 @@
+package io.davit.admission.verdict;
+
+import io.davit.admission.image.ImageRule;
+import io.davit.admission.image.ImageVerifier;
+import io.davit.admission.image.PodImage;
+import io.davit.admission.image.Verification;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.registry.AllowedRegistries;
+import io.davit.model.configuration.Section;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.policy.BoundPolicy;
+import io.davit.policy.MutatingPolicy;
+import io.davit.policy.PolicyExpression;
+import io.davit.policy.PolicyRequest;
+import io.davit.policy.ValidatingPolicy;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Implements {@code spec.verifyImages} as an ordinary validation, and an ordinary mutation that pins digests. Matching,
+ * actions, exceptions and reports therefore work as for any policy.
+ */
+record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
+
+    private static final String FIELD = "verifyImages";
+    private static final String FAILURES = "unverifiedImages";
+    private static final String PINS = "imagePins";
+
+    /**
+     * Replaces the field with a validation and an annotation, which the API server's own validation accepts.
+     *
+     * @throws io.davit.admission.manifest.UnreadableManifestException if the field is invalid
+     */
+    static void expand(Manifest resource, ObjectNode policy, ObjectNode binding) {
+        if (!(policy.get("spec") instanceof ObjectNode spec) || !spec.has(FIELD)) {
+            return;
+        }
+        JsonNode field = spec.remove(FIELD);
+        rule(resource, field);
+        JsonNode match = spec.path("matchConstraints");
+        if (match.has("resourceRules")
+                || spec.has("validations")
+                || spec.has("variables")
+                || (spec.hasNonNull("matchConstraints") && !match.isObject())) {
+            throw resource.refused(
+                    "spec.verifyImages: applies to pods, and cannot be combined with matchConstraints.resourceRules, variables or validations");
+        }
+        if (!field.hasNonNull("pinDigest")) {
+            ((ObjectNode) field)
+                    .put(
+                            "pinDigest",
+                            binding.at("/spec/validationActions")
+                                    .valueStream()
+                                    .anyMatch(action -> action.asString("").equals(Action.Deny.name())));
+        }
+        Meta.of(policy).annotation(PolicyObjects.VERIFY_IMAGES, Json.text(field));
+        spec.withArray("/matchConstraints/resourceRules").add(Json.parse("""
+                {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE", "UPDATE"],
+                 "resources": ["pods", "pods/ephemeralcontainers"]}"""));
+        spec.putArray("variables")
+                .addObject()
+                .put("name", FAILURES)
+                .put("expression", Json.quote(ImageVerifier.OFFLINE));
+        spec.putArray("validations")
+                .addObject()
+                .put("expression", "variables." + FAILURES + " == ''")
+                .put("messageExpression", "variables." + FAILURES)
+                .put("message", "each image must have a trusted signature");
+    }
+
+    /** Returns null unless the policy was {@linkplain #expand expanded}. */
+    static @Nullable ImageSignatures of(Manifest policy, ImageVerifier verifier) {
+        String field = Meta.of(policy.object()).annotations().get(PolicyObjects.VERIFY_IMAGES);
+        if (field == null) {
+            return null;
+        }
+        if (!policy.object().at("/spec/validations/0/expression").asString("").contains(FAILURES)) {
+            throw PolicyOptions.invalid(
+                    policy, PolicyObjects.VERIFY_IMAGES, "is reserved; use spec.verifyImages of a ValidatingPolicy");
+        }
+        return new ImageSignatures(rule(policy, Json.parse(field)), verifier);
+    }
+
+    private static ImageRule rule(Manifest policy, JsonNode field) {
+        FieldErrors errors = new FieldErrors();
+        ImageRule rule = new ImageRule(new Section(field, FieldPath.of("spec", FIELD), errors));
+        if (!errors.isEmpty()) {
+            throw policy.refused(errors.inOneLine());
+        }
+        return rule;
+    }
+
+    /** Returns a warning if the rule names a registry that may not be contacted. */
+    Optional<String> warning() {
+        return rule.registries().stream()
+                .filter(each -> !verifier.allows(each))
+                .findFirst()
+                .map(each -> AllowedRegistries.rejection(each) + ", so none of its images can be verified");
+    }
+
+    /** Returns the policy's variables, which read a {@linkplain #provided request}. */
+    Map<String, PolicyExpression> variables() {
+        return Map.of(FAILURES, reading(FAILURES));
+    }
+
+    /** Returns the mutation for the requests that a policy validates. It is reinvoked for injected sidecars. */
+    BoundPolicy<MutatingPolicy> pinning(BoundPolicy<ValidatingPolicy> bound) {
+        ValidatingPolicy policy = bound.policy();
+        return new BoundPolicy<>(
+                new MutatingPolicy(
+                        policy.name(),
+                        policy.constraint(),
+                        policy.params(),
+                        /* ignoresFailures= */ true,
+                        /* reinvoked= */ true,
+                        Map.of(),
+                        policy.conditions(),
+                        List.of(new MutatingPolicy.Mutation.Patch(reading(PINS)))),
+                bound.bindings());
+    }
+
+    private static PolicyExpression reading(String variable) {
+        return Lookups.reading(variable, variable);
+    }
+
+    /** Returns the request with variables that verify its images on first use. */
+    PolicyRequest provided(PolicyRequest request) {
+        ReviewedRequest origin = ForwardingRequest.origin(request);
+        SingletonSupplier<Map<PodImage, Verification>> results = SingletonSupplier.of(() -> rule.verify(
+                verifier,
+                request.namespace(),
+                Objects.requireNonNull(request.object(request.itself())),
+                request.oldObject(request.itself()),
+                origin.deadline()));
+        // The tag could move before the node pulls it. The pods of a template are pinned when they are created.
+        boolean needsDigests =
+                rule.pinsDigests() && origin.isAwaited() && origin.itself().equals(Workload.POD);
+        return new ForwardingRequest(request) {
+            @Override
+            public @Nullable Object variable(String name) {
+                return switch (name) {
+                    case FAILURES -> failures(results.obtain(), needsDigests);
+                    case PINS -> pins(results.obtain());
+                    default -> null;
+                };
+            }
+        };
+    }
+
+    private static String failures(Map<PodImage, Verification> results, boolean needsDigests) {
+        Set<String> failures = new LinkedHashSet<>();
+        results.forEach((each, result) -> {
+            if (result instanceof Verification.Failed(String why)) {
+                failures.add("image " + each.image() + " is not verified: " + why);
+            } else if (needsDigests && !each.hasDigest()) {
+                failures.add("image " + each.image() + " is signed, but was not pinned to its digest; try again");
+            }
+        });
+        return String.join("; ", failures);
+    }
+
+    private static ArrayNode pins(Map<PodImage, Verification> results) {
+        ArrayNode patch = Json.array();
+        results.forEach((each, result) -> {
+            if (result instanceof Verification.Verified(String digest) && !each.hasDigest()) {
+                patch.addObject()
+                        .put("op", "replace")
+                        .put("path", each.pointer())
+                        .put("value", each.image() + "@" + digest);
+            }
+        });
+        return patch;
+    }
+}

@@ -1,0 +1,233 @@
+package io.davit.admission.image;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.hash.Hashing;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.davit.admission.cluster.ClusterReader;
+import io.davit.admission.registry.AllowedRegistries;
+import io.davit.admission.registry.ImageReference;
+import io.davit.admission.registry.PullSecrets;
+import io.davit.admission.registry.RegistryTransport;
+import io.davit.admission.signature.KeySigner;
+import io.davit.await.Await;
+import io.davit.model.json.Json;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Uses a mock of a hosted registry: with bearer tokens, the referrers API, and blobs on another host. */
+class CachingImageVerifierTest {
+
+    private static final String DIGEST = "sha256:" + "a".repeat(64);
+    private static final String SIGNATURE = "https://sigstore.dev/cosign/sign/v1";
+    private static final Verification VERIFIED = new Verification.Verified(DIGEST);
+
+    private final Map<String, String> content = new ConcurrentHashMap<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final ArrayNode referrers = Json.array();
+    private final KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
+    private final HttpServer registry =
+            HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serveRegistry);
+    private final HttpServer blobs = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serveBlob);
+    private volatile HttpServer realm = registry;
+    private volatile String tagged = DIGEST;
+    private volatile Instant now = Instant.EPOCH;
+    private CachingImageVerifier verifier = allowing(registry, blobs);
+
+    CachingImageVerifierTest() throws IOException, GeneralSecurityException {
+        registry.start();
+        blobs.start();
+    }
+
+    @AfterEach
+    void stop() {
+        verifier.close();
+        registry.stop(0);
+        blobs.stop(0);
+    }
+
+    @Test
+    void cachesADigestButFollowsATag() throws Exception {
+        attach(bundle(SIGNATURE, DIGEST));
+        assertThat(verify(":1", "shop")).isEqualTo(VERIFIED);
+        assertThat(requests).contains("blob with Authorization null");
+
+        requests.clear();
+        now = Instant.EPOCH.plusSeconds(3_000);
+        assertThat(verify(":other@" + DIGEST, "shop")).isEqualTo(VERIFIED);
+        assertThat(requests).isEmpty();
+
+        tagged = "sha256:" + "b".repeat(64);
+        Await.atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(verify(":1", "shop")).asString().contains("no valid signature"));
+        referrers.removeAll();
+        now = Instant.EPOCH.plusSeconds(4_000);
+        assertThat(verify("@" + DIGEST, "shop")).asString().contains("it has no signature");
+    }
+
+    @Test
+    void doesNotShareAResultWithANamespaceThatLacksThePullSecret() throws Exception {
+        attach(bundle(SIGNATURE, DIGEST));
+        assertThat(verify("@" + DIGEST, "shop")).isEqualTo(VERIFIED);
+        assertThat(verify("@" + DIGEST, "other")).asString().contains("denied access");
+    }
+
+    @Test
+    void doesNotTakeAnAttestationForASignature() throws Exception {
+        attach(bundle("https://spdx.dev/Document", DIGEST));
+        assertThat(verify(":1", "shop")).asString().contains("no valid signature");
+    }
+
+    @Test
+    void skipsDamagedAndOversizedSignatures() throws Exception {
+        attach(bundle(SIGNATURE, DIGEST) + " ".repeat(2 << 20));
+        assertThat(verify(":1", "shop")).asString().contains("cannot be read");
+        Stream.of(bundle(SIGNATURE, DIGEST), "<html>", "[]", "{\"dsseEnvelope\": {\"payload\": \"?\"}}")
+                .forEach(this::attach);
+        assertThat(verify(":2", "shop")).isEqualTo(VERIFIED);
+    }
+
+    @Test
+    void contactsOnlyAllowedHosts() throws Exception {
+        attach(bundle(SIGNATURE, DIGEST));
+        verifier.close();
+        verifier = allowing(blobs);
+        assertThat(verify(":1", "shop")).asString().contains(host(registry) + " is not in");
+        assertThat(requests).isEmpty();
+
+        verifier.close();
+        verifier = allowing(registry);
+        assertThat(verify(":1", "shop")).asString().contains(host(blobs) + " is not in");
+        realm = blobs;
+        assertThat(verify(":2", "shop")).asString().contains(host(blobs) + " is not in");
+        assertThat(requests).containsOnly("registry");
+    }
+
+    private Verification verify(String version, String namespace) {
+        return verifier.verify(
+                        ImageReference.parse(host(registry) + "/app" + version).orElseThrow(),
+                        List.of(new KeySigner(keys.getPublic())),
+                        namespace,
+                        Json.object())
+                .join();
+    }
+
+    private CachingImageVerifier allowing(HttpServer... servers) throws GeneralSecurityException {
+        AllowedRegistries allowed = new AllowedRegistries(
+                Stream.of(servers).map(each -> "http://" + host(each)).toList());
+        return new CachingImageVerifier(
+                new RegistryTransport(allowed, ""),
+                new PullSecrets((path, _) -> read(path), "guard", List.of(), true),
+                Duration.ofHours(1),
+                () -> now);
+    }
+
+    private ObjectNode read(String path) {
+        ObjectNode object = Json.object();
+        String name = path.replace("/api/v1/namespaces/shop/", "");
+        switch (name) {
+            case "serviceaccounts/default" ->
+                Stream.of("missing", "stale", "current")
+                        .forEach(each -> object.withArray("/imagePullSecrets")
+                                .addObject()
+                                .put("name", each));
+            case "secrets/stale", "secrets/current" ->
+                object.putObject("data").put(".dockerconfigjson", base64("""
+                    {"auths": {"https://%s/v1/": {"username": "ci", "password": "%s"}}}""".formatted(host(registry), name)));
+            default -> throw new ClusterReader.Refused(404, "not found");
+        }
+        return object;
+    }
+
+    private String bundle(String predicate, String digest) throws GeneralSecurityException {
+        String statement = """
+                {"predicateType": "%s", "subject": [{"digest": {"sha256": "%s"}}]}""".formatted(predicate, digest.substring(7));
+        Signature signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(keys.getPrivate());
+        signature.update(("DSSEv1 28 application/vnd.in-toto+json " + statement.length() + " " + statement)
+                .getBytes(StandardCharsets.UTF_8));
+        return """
+                {"dsseEnvelope": {"payload": "%s", "signatures": [{"sig": "%s"}]}}""".formatted(base64(statement), Base64.getEncoder().encodeToString(signature.sign()));
+    }
+
+    private void attach(String bundle) {
+        referrers.addObject().put("digest", store("""
+                {"layers": [{"mediaType": "application/vnd.dev.sigstore.bundle.v0.3+json", "digest": "%s"}]}""".formatted(store(bundle))));
+    }
+
+    private String store(String text) {
+        String digest = "sha256:" + Hashing.sha256().hashString(text, StandardCharsets.UTF_8);
+        content.put(digest, text);
+        return digest;
+    }
+
+    private void serveRegistry(HttpExchange exchange) throws IOException {
+        requests.add("registry");
+        String path = exchange.getRequestURI().getPath();
+        String last = path.substring(path.lastIndexOf('/') + 1);
+        String authorization = exchange.getRequestHeaders().getFirst("Authorization");
+        if (exchange.getRequestURI().toString().equals("/token?service=mock&scope=repository:app:pull")) {
+            respond(
+                    exchange,
+                    ("Basic " + base64("ci:secrets/current")).equals(authorization) ? 200 : 401,
+                    "{\"token\": \"t\"}");
+        } else if (!"Bearer t".equals(authorization)) {
+            exchange.getResponseHeaders()
+                    .add("WWW-Authenticate", "Bearer realm=\"http://" + host(realm) + "/token\",service=\"mock\"");
+            respond(exchange, 401, "");
+        } else if (exchange.getRequestMethod().equals("HEAD")) {
+            exchange.getResponseHeaders().add("Docker-Content-Digest", tagged);
+            respond(exchange, 200, "");
+        } else if (path.contains("/blobs/")) {
+            exchange.getResponseHeaders().add("Location", "http://" + host(blobs) + "/" + last);
+            respond(exchange, 307, "");
+        } else if (path.contains("/referrers/")) {
+            respond(exchange, 200, "{\"manifests\": " + referrers + "}");
+        } else {
+            respond(exchange, content.containsKey(last) ? 200 : 404, content.getOrDefault(last, ""));
+        }
+    }
+
+    private void serveBlob(HttpExchange exchange) throws IOException {
+        requests.add("blob with Authorization " + exchange.getRequestHeaders().getFirst("Authorization"));
+        respond(
+                exchange,
+                200,
+                content.getOrDefault(exchange.getRequestURI().getPath().substring(1), ""));
+    }
+
+    private static void respond(HttpExchange exchange, int status, String body) throws IOException {
+        try (exchange) {
+            exchange.sendResponseHeaders(status, body.isEmpty() ? -1 : 0);
+            if (!body.isEmpty()) {
+                exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    private static String host(HttpServer server) {
+        return "127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,180 @@
+package io.davit.admission.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.admission.check.ManifestCheck;
+import io.davit.admission.image.ImageVerifier;
+import io.davit.admission.image.Verification;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import io.davit.admission.mutation.MutatingPolicyChain;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+
+class ImageSignaturesTest {
+
+    private static final String DIGEST = "sha256:" + "a".repeat(64);
+    private static final String KEYS = """
+            publicKeys: ['-----BEGIN PUBLIC KEY-----
+              MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEwwZCs2M+b14K4GqcJ28OirK8EkAt
+              M/lIl7OovZi4l4ZWmneWNw3jbBGyGnRp+d/ldCnbH8T+EOtPp0rlZxq8TA==
+              -----END PUBLIC KEY-----']""";
+    private static final String RULE =
+            "images: [example.com/*, docker.io/library/*], excludeImages: ['*/debug'], " + KEYS;
+
+    private final KnownObjects known = new KnownObjects();
+    private ImageVerifier verifier = (image, _, _, _) -> CompletableFuture.completedFuture(
+            image.repository().equals("signed")
+                    ? new Verification.Verified(DIGEST)
+                    : new Verification.Failed("unsigned"));
+
+    @ParameterizedTest
+    @CsvSource({
+        "nginx,DENY",
+        "index.docker.io/nginx:1,DENY",
+        "EXAMPLE.com:443/a/b,DENY",
+        "example.com./a,DENY",
+        "example.com:0443/a,DENY",
+        "example.com/../a,DENY",
+        "example.com/signed@sha256:1,DENY",
+        "example.com/debug:1,ALLOW",
+        "example.community/a,ALLOW"
+    })
+    void matchesEverySpellingOfAnImage(String image, Result.Outcome outcome) {
+        assertThat(admit(RULE, Action.Deny, request(pod(image), null)).outcome())
+                .isEqualTo(outcome);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "containers: [{image: %s}]",
+                "initContainers: [{image: %s}]",
+                "ephemeralContainers: [{image: %s}]",
+                "volumes: [{image: {reference: %s}}]"
+            })
+    void verifiesAndPinsEveryImageField(String spec) {
+        ReviewedRequest signed = request(spec.formatted("example.com/signed:1"), null);
+        assertThat(admit(RULE, Action.Deny, signed).messages()).isEmpty();
+        assertThat(String.valueOf(signed.object(signed.sent()))).contains("\"example.com/signed:1@" + DIGEST + "\"");
+        assertThat(admit(RULE, Action.Deny, request(spec.formatted("nginx"), null))
+                        .messages())
+                .containsExactly("image nginx is not verified: unsigned");
+    }
+
+    @Test
+    void pinsOnlyIfItDeniesAndThenRejectsATagThatMutationMissed() {
+        ReviewedRequest request = request(pod("example.com/signed"), null);
+        assertThat(admit(RULE, Action.Audit, request).messages()).isEmpty();
+        assertThat(admit(RULE + ", pinDigest: false", Action.Deny, request).messages())
+                .isEmpty();
+        assertThat(compiled(RULE, Action.Deny).judge(request, known).getFirst().messages())
+                .singleElement()
+                .asString()
+                .contains("was not pinned");
+    }
+
+    @Test
+    void verifiesOnlyTheImagesThatAnUpdateChanges() {
+        assertThat(admit(RULE, Action.Deny, request(pod("nginx"), pod("nginx"))).messages())
+                .isEmpty();
+        assertThat(admit(RULE, Action.Deny, request(pod("nginx:2"), pod("nginx")))
+                        .outcome())
+                .isEqualTo(Result.Outcome.DENY);
+    }
+
+    @Test
+    void deniesInsteadOfLettingTheWebhookTimeOut() {
+        verifier = (_, _, _, _) -> new CompletableFuture<>();
+        assertThat(admit(RULE, Action.Deny, request(pod("nginx"), null)).messages())
+                .singleElement()
+                .asString()
+                .contains("still in progress");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            KEYS | images: Required
+            images: [nginx*], KEYS | must be a registry and repository
+            images: [docker.io/nginx], KEYS | must be a registry and repository
+            images: ["example.com/a:*"], KEYS | without a tag
+            images: ["*"], pinDigests: true, KEYS | unknown field
+            images: ["*"] | specify publicKeys or keyless
+            images: ["*"], publicKeys: [secret] | must be one public key
+            images: ["*"], keyless: {trustedRoot: "{}"} | specify whose to trust
+            images: ["*"], keyless: {trustedRoot: "<html>"} | trusted_root.json
+            images: ["*"], keyless: {identities: [{issuer: a}]} | either subject or subjectRegExp
+            images: ["*"], keyless: {identities: [{issuer: a, subjectRegExp: "("}]} | missing closing
+            """)
+    void rejectsAnInvalidRule(String rule, String message) {
+        assertThatThrownBy(() -> compiled(rule.replace("KEYS", KEYS), Action.Deny))
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("secret");
+    }
+
+    @Test
+    void isNeitherCheckedNorExportedSilentlyOutsideTheService() {
+        try (ManifestCheck check = new ManifestCheck()) {
+            assertThat(check.check(List.of(policy(RULE)), List.of(podWith(pod("nginx")))))
+                    .singleElement()
+                    .matches(each -> each.isUnchecked() && !each.isRefused());
+        }
+        assertThatThrownBy(() -> PolicyExport.of(
+                        PolicyResources.expanded(List.of(policy(RULE)), Action.Deny), List.of(), Clock.systemUTC()))
+                .hasMessageContaining("spec.verifyImages has no effect");
+    }
+
+    private Result admit(String rule, Action action, ReviewedRequest request) {
+        PolicySet policies = compiled(rule, action);
+        MutatingPolicyChain.apply(policies, request, known, _ -> Optional.empty());
+        return policies.judge(request, known).getFirst();
+    }
+
+    private PolicySet compiled(String rule, Action action) {
+        return new PolicySet(
+                PolicyFiles.validated(PolicyResources.expanded(List.of(policy(rule)), action), List.of()),
+                List.of(),
+                Clock.systemUTC(),
+                verifier);
+    }
+
+    private ReviewedRequest request(String spec, @Nullable String oldSpec) {
+        ObjectNode pod = podWith(spec).object();
+        ObjectNode review = ReviewedRequest.about(Workload.POD.resource(), pod)
+                .put("uid", "1")
+                .put("operation", oldSpec == null ? "CREATE" : "UPDATE");
+        review.set("object", pod)
+                .set("oldObject", oldSpec == null ? null : podWith(oldSpec).object());
+        return new ReviewedRequest(review, known::namespace, _ -> new DenyAllAuthorizer());
+    }
+
+    private static String pod(String image) {
+        return "containers: [{name: a, image: '" + image + "'}]";
+    }
+
+    private static Manifest podWith(String spec) {
+        return manifest("{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: shop}, spec: {" + spec + "}}");
+    }
+
+    private static Manifest policy(String rule) {
+        return manifest(
+                "{apiVersion: davit.io/v1, kind: ValidatingPolicy, metadata: {name: signed}, spec: {verifyImages: {"
+                        + rule + "}}}");
+    }
+
+    private static Manifest manifest(String yaml) {
+        return Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8))
+                .getFirst();
+    }
+}
