@@ -47,13 +47,15 @@ final class CrdReference {
 
     private CrdReference() {}
 
-    static String markdown(Path manifests) throws IOException {
+    static String markdown(Path... directories) throws IOException {
         StringBuilder page = new StringBuilder("`kubectl explain` shows the same descriptions.\n\n");
-        try (Stream<Path> files = Files.list(manifests)) {
-            for (Path file : files.sorted().toList()) {
-                CustomResourceDefinition crd =
-                        new KubernetesSerialization().unmarshal(Files.readString(file), CustomResourceDefinition.class);
-                crd.getSpec().getVersions().forEach(version -> page.append(section(crd, version)));
+        for (Path directory : directories) {
+            try (Stream<Path> files = Files.list(directory)) {
+                for (Path file : files.sorted().toList()) {
+                    CustomResourceDefinition crd = new KubernetesSerialization()
+                            .unmarshal(Files.readString(file), CustomResourceDefinition.class);
+                    crd.getSpec().getVersions().forEach(version -> page.append(section(crd, version)));
+                }
             }
         }
         return page.toString();

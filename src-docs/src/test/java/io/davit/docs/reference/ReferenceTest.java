@@ -69,7 +69,9 @@ class ReferenceTest {
         keep(
                 "crds",
                 "CRD fields",
-                CrdReference.markdown(Path.of("../crds/manifests")),
+                CrdReference.markdown(
+                        Path.of("../crds/manifests"), Path.of("../charts/admission-webhooks/files/policy-crds")),
+                "| `spec.verifyImages.pinDigest` | boolean |",
                 "## EtcdSnapshotSchedule",
                 "| `spec.backup` | string | required |",
                 "| `spec.conflictPolicy` | `Fail` or `Recreate` or `Skip` or `Update` | `Skip` |",
