@@ -30,6 +30,11 @@ public final class Manifests {
         return join(ETCD);
     }
 
+    /** Returns the CRDs of all bundled operators. */
+    public static String ofAllOperators() {
+        return String.join("---\n", ofBackups(), ofEtcdSnapshots(), read("autoscalers"));
+    }
+
     private static String join(List<String> plurals) {
         return plurals.stream().map(Manifests::read).collect(Collectors.joining("---\n"));
     }

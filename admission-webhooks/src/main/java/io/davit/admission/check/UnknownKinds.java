@@ -59,7 +59,7 @@ final class UnknownKinds {
         return kind.group() + "/" + kind.kind();
     }
 
-    /** Creates a placeholder CRD for each custom resource that has no CRD. */
+    /** Creates a CRD for each custom resource that has none: Davit's own, or else a placeholder. */
     void define(Collection<Manifest> manifests) {
         Map<String, List<Manifest>> unknown = manifests.stream()
                 .filter(each -> !isClosed(each.kind().group()) && api.resource(each.kind()) == null)
@@ -70,7 +70,12 @@ final class UnknownKinds {
         List<ServedResource> served = api.served();
         unknown.forEach((key, objects) -> {
             GroupVersionKind kind = objects.getFirst().kind();
-            if (hasPlaceholder(kind) || alike(kind, served).stream().noneMatch(each -> inGroupOf(kind, each))) {
+            if (kind.group().equals(DavitKinds.GROUP)) {
+                objects.stream()
+                        .flatMap(each -> DavitKinds.definition(each.kind()).stream())
+                        .findFirst()
+                        .ifPresent(api::define);
+            } else if (hasPlaceholder(kind) || alike(kind, served).stream().noneMatch(each -> inGroupOf(kind, each))) {
                 ObjectNode definition = placeholders.containsKey(key)
                         ? placeholders.get(key).deepCopy()
                         : placeholder(kind, objects, manifests);
@@ -182,11 +187,14 @@ final class UnknownKinds {
         if (kind.equals(KUBECONFIG)) {
             return Finding.notChecked("it is a kubeconfig file");
         }
-        List<GroupVersionKind> meant = isClosed(kind.group())
-                ? alike(kind, builtIn)
-                : alike(kind, api.served()).stream()
-                        .filter(each -> inGroupOf(kind, each))
-                        .toList();
+        boolean own = kind.group().equals(DavitKinds.GROUP);
+        List<GroupVersionKind> meant = own
+                ? DavitKinds.alike(kind)
+                : isClosed(kind.group())
+                        ? alike(kind, builtIn)
+                        : alike(kind, api.served()).stream()
+                                .filter(each -> inGroupOf(kind, each))
+                                .toList();
         String remedy = meant.isEmpty()
                 ? ""
                 : "; use kind " + meant.getFirst().kind() + " in "
@@ -194,7 +202,7 @@ final class UnknownKinds {
         if (kind.version().matches("v\\d+(alpha|beta)\\d+") && KindCodec.of(kind) != null) {
             return Finding.notChecked(kind.apiVersion() + " is not enabled by default" + remedy);
         }
-        return meant.isEmpty() && !builtInGroups.contains(kind.group())
+        return meant.isEmpty() && !own && !builtInGroups.contains(kind.group())
                 ? Finding.notChecked(unknown)
                 : Finding.invalid(unknown + remedy);
     }
