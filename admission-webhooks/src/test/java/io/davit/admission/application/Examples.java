@@ -6,12 +6,16 @@ import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyFiles;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicySet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Objects and policies that several tests use. */
@@ -118,6 +122,15 @@ final class Examples {
                     metadata: {labels: {app: web}}
                     spec: {containers: [{name: web, image: "%s"}]}
                 """.formatted(name, namespace, image));
+    }
+
+    /** Returns the first manifest on a page of the guide that contains a string. */
+    static ObjectNode inGuide(String page, String part) throws IOException {
+        return Stream.of(Files.readString(Path.of("../src-docs/guide", page)).split("```"))
+                .filter(block -> block.startsWith("yaml\napiVersion") && block.contains(part))
+                .map(block -> Cluster.object(block.substring("yaml".length())))
+                .findFirst()
+                .orElseThrow();
     }
 
     static ObjectNode ingress(String namespace, String host) {

@@ -1,0 +1,214 @@
+package io.davit.admission.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.await.Await;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Runs the guide's signature and mutation policies with real cosign, a real registry and Kubernetes' controllers. */
+class SignedImagesTest extends OnKubernetes {
+
+    private static final String UNTRUSTED = "no valid signature by a trusted signer";
+    private static final List<String> KEY = signingWith("cosign.key");
+
+    @SuppressWarnings("NullAway.Init") // The chart's values need its address, so values() starts it.
+    private PrivateRegistry registry;
+
+    private ObjectNode policy;
+
+    @Override
+    String values() {
+        try {
+            registry = new PrivateRegistry(Files.createDirectory(home.resolve("registry")));
+            return """
+                    failurePolicy: Fail
+                    scan: {policyReports: true, interval: 5s}
+                    policies: {reads: [{apiGroups: [""], resources: [configmaps], namespace: platform}]}
+                    imageVerification: {registries: ["%s"], pullSecrets: [shared], podPullSecrets: true, caBundle: %s}
+                    """.formatted(registry.host(), Json.quote(registry.file("tls.crt")));
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @BeforeAll
+    void requireSignatures() throws Exception {
+        registry.run("cosign generate-key-pair");
+        registry.run("cosign generate-key-pair --output-key-prefix=other");
+        addPullSecret("shop", "own");
+        policy = Examples.inGuide("image-signatures.md", "name: signed-images");
+        policy.withArray("/spec/verifyImages/images").removeAll().add(registry.host() + "/shop/*");
+        policy.withArray("/spec/verifyImages/publicKeys").add(registry.file("cosign.pub"));
+        cluster.add(policy);
+        awaitReason(policy, "Active");
+    }
+
+    @AfterAll
+    void stopRegistry() {
+        registry.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Order(1)
+    void admitsOnlyTheDigestThatATrustedKeySigned(boolean bundle) throws Exception {
+        String signed = registry.pushSigned("shop/web", bundle, KEY);
+        awaitPinned(pod(tag(signed)), signed);
+
+        String moved = registry.push("shop/web");
+        awaitDenial(pod(tag(moved)), "it has no signature (signed-images)");
+        awaitPinned(pod(signed), signed);
+        registry.copySignatures(signed, moved, bundle);
+        awaitDenial(pod(moved), UNTRUSTED);
+        awaitDenial(pod(registry.pushSigned("shop/web", bundle, signingWith("other.key"))), UNTRUSTED);
+        awaitDenial(pod(registry.host() + "/shop/missing"), "not found in the registry");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,1", "true,1", "true,2"})
+    @Order(2)
+    void verifiesTheIdentityRootAndTimeOfAKeylessSignature(boolean bundle, int rekorVersion) throws Exception {
+        try (SigstoreMock trusted = new SigstoreMock();
+                SigstoreMock other = new SigstoreMock()) {
+            String signed = registry.pushSigned("shop/keyless", bundle, trusted.flags(rekorVersion, home));
+            trust(trusted, SigstoreMock.ISSUER, "subject", SigstoreMock.SUBJECT);
+            awaitPinned(pod(tag(signed)), signed);
+            awaitDenial(pod(registry.pushSigned("shop/keyless", bundle, other.flags(rekorVersion, home))), UNTRUSTED);
+            trusted.replayLog(true);
+            awaitDenial(pod(registry.pushSigned("shop/keyless", bundle, trusted.flags(rekorVersion, home))), UNTRUSTED);
+            trusted.replayLog(false);
+            trusted.delayLog(Duration.ofHours(1));
+            awaitDenial(pod(registry.pushSigned("shop/keyless", bundle, trusted.flags(rekorVersion, home))), UNTRUSTED);
+
+            trust(trusted, "https://other.example.com", "subject", SigstoreMock.SUBJECT);
+            awaitDenial(pod(signed), UNTRUSTED);
+            trust(trusted, SigstoreMock.ISSUER, "subjectRegExp", ".+@example\\.com");
+            awaitPinned(pod(signed), signed);
+            trust(trusted, SigstoreMock.ISSUER, "subjectRegExp", "ci@example");
+            awaitDenial(pod(signed), UNTRUSTED);
+        }
+    }
+
+    @Test
+    @Order(3)
+    void fallsBackToThePullSecretsOfTheRelease() throws Exception {
+        String signed = registry.pushSigned("shop/shared", true, KEY);
+        ObjectNode pod = pod(tag(signed));
+        Meta.of(pod).namespace("default");
+        awaitDenial(pod, "the registry denied access");
+        addPullSecret(NAMESPACE, "shared");
+        awaitPinned(pod, signed);
+    }
+
+    @Test
+    @Order(4)
+    void aDefaultedAndPinnedDeploymentGetsItsPods() throws Exception {
+        String signed = registry.pushSigned("shop/cart", true, KEY);
+        ObjectNode deployment = Examples.deployment("shop", "cart", tag(signed));
+        cluster.add(
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: owners, namespace: platform}, data: {shop: blue}}");
+        cluster.add(Examples.inGuide("webhook-service.md", "name: team-label"));
+        awaitDenial(deployment, "(team-label)");
+        ObjectNode mutation = Examples.inGuide("webhook-service.md", "name: team-of-namespace");
+        cluster.add(mutation);
+        awaitReason(mutation, "Active");
+        Cluster.await("the Deployment", () -> cluster.create(deployment).isOk());
+
+        var pods = cluster.client().pods().inNamespace("shop").withLabel("team", "blue");
+        Cluster.await("its pods", () -> pods.list().getItems().size() == 3);
+        Pod pod = pods.list().getItems().getFirst();
+        assertThat(pod.getSpec().getContainers().getFirst().getImage()).isEqualTo(signed);
+        assertThat(cluster.client()
+                        .apps()
+                        .replicaSets()
+                        .inNamespace("shop")
+                        .list()
+                        .getItems())
+                .hasSize(1);
+
+        ObjectNode debug = pod(signed);
+        Meta.of(debug).name(pod.getMetadata().getName() + "/ephemeralcontainers");
+        assertThat(cluster.patch(debug, """
+                {"spec": {"ephemeralContainers": [{"name": "debug", "image": "%s"}]}}""".formatted(registry.push("shop/debug")))
+                        .message())
+                .contains("(signed-images)");
+        Cluster.await(
+                "the scan",
+                () -> replica.get("/actuator/prometheus").contains("policy=\"signed-images\",result=\"pass\""));
+
+        cluster.add(Examples.exception("legacy", "team-of-namespace", "shop", "legacy", "2999-01-01"));
+        awaitDenial(Examples.deployment("shop", "legacy", signed), "(team-label)");
+    }
+
+    @Test
+    @Order(5)
+    void onlyCachedDigestsPassWhileTheRegistryIsDown() throws Exception {
+        String signed = registry.pushSigned("shop/web", true, KEY);
+        awaitPinned(pod(tag(signed)), signed);
+        registry.close();
+        awaitDenial(pod(tag(signed)), "the request to 127.0.0.1 failed");
+        awaitPinned(pod(signed), signed);
+    }
+
+    private void trust(SigstoreMock sigstore, String issuer, String field, String subject)
+            throws GeneralSecurityException {
+        ObjectNode patch = Json.object();
+        patch.withObject("/spec/verifyImages/keyless")
+                .put("trustedRoot", sigstore.trustedRoot())
+                .putArray("identities")
+                .addObject()
+                .put("issuer", issuer)
+                .put(field, subject);
+        assertThat(cluster.patch(policy, Json.text(patch)).message()).isEmpty();
+    }
+
+    private void awaitPinned(ObjectNode pod, String image) {
+        Await.atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            Cluster.Answer answer = cluster.dryRun(pod);
+            assertThat(answer.body().at("/spec/containers/0/image").asString(answer.message()))
+                    .isEqualTo(image);
+        });
+    }
+
+    private void addPullSecret(String namespace, String name) throws IOException {
+        cluster.add("""
+                apiVersion: v1
+                kind: Secret
+                metadata: {name: %s, namespace: %s}
+                type: kubernetes.io/dockerconfigjson
+                stringData: {.dockerconfigjson: %s}
+                """.formatted(name, namespace, Json.quote(registry.file("config.json"))));
+    }
+
+    private static List<String> signingWith(String key) {
+        return List.of("--use-signing-config=false", "--tlog-upload=false", "--key=" + key);
+    }
+
+    private static String tag(String image) {
+        return image.substring(0, image.indexOf('@'));
+    }
+
+    private static ObjectNode pod(String image) {
+        return Cluster.object("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: web, namespace: shop}
+                spec: {imagePullSecrets: [{name: own}], containers: [{name: web, image: "%s"}]}
+                """.formatted(image));
+    }
+}

@@ -1,0 +1,328 @@
+package io.davit.admission.application;
+
+import com.google.common.hash.Hashing;
+import com.google.common.primitives.Bytes;
+import com.google.common.primitives.Longs;
+import com.google.common.primitives.Shorts;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.davit.admission.signature.KeySigner;
+import io.davit.model.json.Json;
+import io.davit.pki.Pem;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Date;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.DERUTF8String;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cms.jcajce.JcaSimpleSignerInfoGeneratorBuilder;
+import org.bouncycastle.operator.bc.BcDigestCalculatorProvider;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.tsp.TSPAlgorithms;
+import org.bouncycastle.tsp.TimeStampRequest;
+import org.bouncycastle.tsp.TimeStampResponseGenerator;
+import org.bouncycastle.tsp.TimeStampTokenGenerator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
+
+/** As much of Fulcio, Rekor and a timestamp authority as {@code cosign sign} needs, with a new trust root. */
+final class SigstoreMock implements AutoCloseable {
+
+    static final String ISSUER = "https://issuer.example.com";
+    static final String SUBJECT = "ci@example.com";
+
+    private static final X500Name CA = new X500Name("CN=fulcio");
+
+    private final KeyPair keys;
+    private final byte[] keyId;
+    private final X509Certificate root;
+    private final X509Certificate timestamper;
+    private final HttpServer server;
+    private volatile boolean replaying;
+    private volatile String lastEntry = "";
+    private volatile Duration logDelay = Duration.ZERO;
+
+    SigstoreMock() throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        keys = generator.generateKeyPair();
+        keyId = sha256(keys.getPublic().getEncoded());
+        root = issued(certificate(CA, keys.getPublic().getEncoded(), Duration.ofDays(1))
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
+                .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)));
+        timestamper = issued(certificate(
+                        new X500Name("CN=tsa"), keys.getPublic().getEncoded(), Duration.ofDays(1))
+                .addExtension(Extension.extendedKeyUsage, true, new ExtendedKeyUsage(KeyPurposeId.id_kp_timeStamping)));
+        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serve);
+        server.start();
+    }
+
+    /** Makes the log record later entries as if their signatures were made after a delay. */
+    void delayLog(Duration delay) {
+        logDelay = delay;
+    }
+
+    /** Makes the log respond with its last entry, which is about another signature. */
+    void replayLog(boolean replay) {
+        replaying = replay;
+    }
+
+    /** Returns the flags of {@code cosign sign}. */
+    List<String> flags(int rekorVersion, Path directory) throws IOException {
+        String token = Stream.of("{\"alg\":\"RS256\"}", "{\"sub\":\"ci\"}", "unsigned")
+                .map(part -> Base64.getUrlEncoder().withoutPadding().encodeToString(bytes(part)))
+                .collect(Collectors.joining("."));
+        if (rekorVersion == 2) {
+            String service = """
+                    [{"url": "%s", "majorApiVersion": %d, "operator": "test", "validFor": {"start": "2020-01-01T00:00:00Z"}}]""";
+            Path config = Files.writeString(directory.resolve("signing-config.json"), """
+                    {"mediaType": "application/vnd.dev.sigstore.signingconfig.v0.2+json", "caUrls": %1$s, "oidcUrls": %1$s,
+                     "tsaUrls": %1$s, "tsaConfig": {"selector": "ANY"}, "rekorTlogUrls": %2$s, "rekorTlogConfig": {"selector": "ANY"}}
+                    """.formatted(
+                            service.formatted(url(), 1), service.formatted(url(), 2)));
+            return List.of("--signing-config=" + config, "--identity-token=" + token);
+        }
+        return List.of(
+                "--use-signing-config=false",
+                "--fulcio-url=" + url(),
+                "--rekor-url=" + url(),
+                "--oidc-issuer=" + url(),
+                "--identity-token=" + token,
+                "--insecure-skip-verify");
+    }
+
+    String trustedRoot() throws GeneralSecurityException {
+        String log = """
+                {"baseUrl": "%s", "hashAlgorithm": "SHA2_256", "logId": {"keyId": "%s"}, "publicKey":
+                 {"rawBytes": "%s", "keyDetails": "PKIX_ECDSA_P256_SHA_256", "validFor": {"start": "2020-01-01T00:00:00Z"}}}
+                """.formatted(url(), base64(keyId), base64(keys.getPublic().getEncoded()));
+        return """
+                {"mediaType": "application/vnd.dev.sigstore.trustedroot+json;version=0.1", "tlogs": [%s], "ctlogs": [%s],
+                 "certificateAuthorities": [%s], "timestampAuthorities": [%s]}
+                """.formatted(log, log, authority(root), authority(timestamper, root));
+    }
+
+    private ObjectNode authority(X509Certificate... chain) throws GeneralSecurityException {
+        ObjectNode authority = Json.object().put("uri", url());
+        authority.putObject("validFor").put("start", "2020-01-01T00:00:00Z");
+        for (X509Certificate each : chain) {
+            authority.withArray("/certChain/certificates").addObject().put("rawBytes", base64(each.getEncoded()));
+        }
+        return authority;
+    }
+
+    private String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            byte[] request = exchange.getRequestBody().readAllBytes();
+            String path = exchange.getRequestURI().getPath();
+            byte[] response =
+                    path.startsWith("/api/") ? bytes(respond(path, Json.parseObject(request))) : timestamp(request);
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.sendResponseHeaders(path.equals("/api/v2/signingCert") ? 200 : 201, response.length);
+            exchange.getResponseBody().write(response);
+        } catch (Exception e) {
+            throw new IOException(e);
+        }
+    }
+
+    private String respond(String path, JsonNode request) throws Exception {
+        return switch (path) {
+            case "/api/v1/signingCert" ->
+                signingCertificate(new String(request.at("/publicKey/content").binaryValue(), StandardCharsets.UTF_8))
+                        + Pem.certificates(List.of(root));
+            case "/api/v2/signingCert" ->
+                """
+                    {"signedCertificateEmbeddedSct": {"chain": {"certificates": [%s]}}}""".formatted(Json.quote(signingCertificate(
+                        request.at("/publicKeyRequest/publicKey/content").asString())));
+            default -> {
+                if (!replaying) {
+                    lastEntry = path.startsWith("/api/v1/")
+                            ? logEntry(request)
+                            : logEntryV2(request.path("dsseRequestV002"));
+                }
+                yield lastEntry;
+            }
+        };
+    }
+
+    private byte[] timestamp(byte[] request) throws Exception {
+        TimeStampTokenGenerator tokens = new TimeStampTokenGenerator(
+                new JcaSimpleSignerInfoGeneratorBuilder().build("SHA256withECDSA", keys.getPrivate(), timestamper),
+                new BcDigestCalculatorProvider().get(new AlgorithmIdentifier(TSPAlgorithms.SHA256)),
+                new ASN1ObjectIdentifier("1.2.3"));
+        return new TimeStampResponseGenerator(tokens, TSPAlgorithms.ALLOWED)
+                .generate(
+                        new TimeStampRequest(request),
+                        BigInteger.ONE,
+                        Date.from(Instant.now().plus(logDelay)))
+                .getEncoded();
+    }
+
+    /** Issues a certificate with an embedded SCT, as in RFC 6962, section 3.2. */
+    private String signingCertificate(String pem) throws Exception {
+        X509v3CertificateBuilder leaf = certificate(
+                        new X500Name(""),
+                        KeySigner.parse(pem).orElseThrow().key().getEncoded(),
+                        Duration.ofMinutes(10))
+                .addExtension(
+                        Extension.subjectAlternativeName,
+                        true,
+                        new GeneralNames(new GeneralName(GeneralName.rfc822Name, SUBJECT)))
+                .addExtension(new ASN1ObjectIdentifier("1.3.6.1.4.1.57264.1.8"), false, new DERUTF8String(ISSUER));
+        byte[] time = Longs.toByteArray(System.currentTimeMillis());
+        byte[] signature = sign(Bytes.concat(
+                new byte[2],
+                time,
+                new byte[] {0, 1},
+                keyId,
+                new byte[1],
+                withLength(issued(leaf).getTBSCertificate()),
+                new byte[2]));
+        byte[] sct = Bytes.concat(new byte[1], keyId, time, new byte[] {0, 0, 4, 3}, withLength(signature));
+        leaf.addExtension(
+                new ASN1ObjectIdentifier("1.3.6.1.4.1.11129.2.4.2"),
+                false,
+                new DEROctetString(withLength(withLength(sct))));
+        return Pem.certificates(List.of(issued(leaf)));
+    }
+
+    private String logEntry(JsonNode request) throws GeneralSecurityException {
+        byte[] body = bytes(canonical(request));
+        byte[] hash = sha256(Bytes.concat(new byte[1], body));
+        ObjectNode entry = Json.object()
+                .put("body", base64(body))
+                .put("integratedTime", Instant.now().plus(logDelay).getEpochSecond())
+                .put("logID", hex(keyId))
+                .put("logIndex", 0);
+        String promise = base64(sign(Json.bytes(entry)));
+        entry.putObject("verification")
+                .put("signedEntryTimestamp", promise)
+                .putObject("inclusionProof")
+                .put("logIndex", 0)
+                .put("treeSize", 1)
+                .put("rootHash", hex(hash))
+                .put("checkpoint", checkpoint(hash))
+                .putArray("hashes");
+        return Json.text(Json.object().set(hex(hash), entry));
+    }
+
+    private String logEntryV2(JsonNode request) throws GeneralSecurityException {
+        byte[] body = bytes("""
+                {"apiVersion":"0.0.2","kind":"dsse","spec":{"dsseV002":{"payloadHash":{"algorithm":"SHA2_256","digest":"%s"},\
+                "signatures":[{"content":%s,"verifier":%s}]}}}""".formatted(
+                        base64(sha256(request.at("/envelope/payload").binaryValue())),
+                        request.at("/envelope/signatures/0/sig"),
+                        request.at("/verifiers/0")));
+        byte[] hash = sha256(Bytes.concat(new byte[1], body));
+        return """
+                {"logId": {"keyId": "%s"}, "kindVersion": {"kind": "dsse", "version": "0.0.2"}, "canonicalizedBody": "%s",
+                 "inclusionProof": {"treeSize": 1, "rootHash": "%s", "checkpoint": {"envelope": %s}}}
+                """.formatted(
+                        base64(keyId), base64(body), base64(hash), Json.text(StringNode.valueOf(checkpoint(hash))));
+    }
+
+    /** Each entry is a tree of its own. */
+    private String checkpoint(byte[] hash) throws GeneralSecurityException {
+        String note = "127.0.0.1 - 1\n1\n" + base64(hash) + "\n";
+        return note + "\n— 127.0.0.1 " + base64(Bytes.concat(Arrays.copyOf(keyId, 4), sign(bytes(note)))) + "\n";
+    }
+
+    private static String canonical(JsonNode request) {
+        JsonNode proposed = request.at("/spec/proposedContent");
+        if (proposed.isMissingNode()) {
+            return "{\"apiVersion\":\"0.0.1\",\"kind\":\"hashedrekord\",\"spec\":" + request.get("spec") + "}";
+        }
+        String text = proposed.path("envelope").asString();
+        JsonNode envelope = Json.parse(text);
+        return """
+                {"apiVersion":"0.0.1","kind":"dsse","spec":{"envelopeHash":{"algorithm":"sha256","value":"%s"},\
+                "payloadHash":{"algorithm":"sha256","value":"%s"},"signatures":[{"signature":%s,"verifier":%s}]}}""".formatted(
+                        hex(sha256(bytes(text))),
+                        hex(sha256(envelope.path("payload").binaryValue())),
+                        envelope.at("/signatures/0/sig"),
+                        proposed.at("/verifiers/0"));
+    }
+
+    private static X509v3CertificateBuilder certificate(X500Name subject, byte[] key, Duration lifetime) {
+        Instant now = Instant.now();
+        return new X509v3CertificateBuilder(
+                CA,
+                BigInteger.valueOf(now.toEpochMilli()),
+                Date.from(now),
+                Date.from(now.plus(lifetime)),
+                subject,
+                SubjectPublicKeyInfo.getInstance(key));
+    }
+
+    private X509Certificate issued(X509v3CertificateBuilder certificate) throws Exception {
+        return new JcaX509CertificateConverter()
+                .getCertificate(
+                        certificate.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
+    }
+
+    private byte[] sign(byte[] message) throws GeneralSecurityException {
+        Signature signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(keys.getPrivate());
+        signature.update(message);
+        return signature.sign();
+    }
+
+    private static byte[] withLength(byte[] value) {
+        return Bytes.concat(Shorts.toByteArray((short) value.length), value);
+    }
+
+    private static byte[] sha256(byte[] value) {
+        return Hashing.sha256().hashBytes(value).asBytes();
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String base64(byte[] value) {
+        return Base64.getEncoder().encodeToString(value);
+    }
+
+    private static String hex(byte[] value) {
+        return HexFormat.of().formatHex(value);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}
