@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -230,13 +229,7 @@ class KubernetesTest extends OnKubernetes {
                 .isTrue();
     }
 
-    /** Returns the first manifest of the guide that contains a string. */
     private static ObjectNode guide(String part) throws IOException {
-        return Stream.of(Files.readString(Path.of("../src-docs/guide/webhook-service.md"))
-                        .split("```"))
-                .filter(block -> block.startsWith("yaml\napiVersion") && block.contains(part))
-                .map(block -> Cluster.object(block.substring("yaml".length())))
-                .findFirst()
-                .orElseThrow();
+        return Examples.inGuide("webhook-service.md", part);
     }
 }
