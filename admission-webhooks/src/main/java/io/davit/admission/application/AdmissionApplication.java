@@ -3,6 +3,7 @@ package io.davit.admission.application;
 import io.davit.admission.cluster.AccessReviews;
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.cluster.ClusterTypes;
+import io.davit.admission.cluster.StoredPullSecrets;
 import io.davit.admission.cluster.StoredWorkloads;
 import io.davit.admission.cluster.WatchedObjects;
 import io.davit.admission.image.CachingImageVerifier;
@@ -93,7 +94,7 @@ public class AdmissionApplication {
                             new AllowedRegistries(properties.registries()),
                             Objects.requireNonNullElse(properties.caBundle(), "")),
                     new PullSecrets(
-                            WatchedObjects.reader(api),
+                            new StoredPullSecrets(WatchedObjects.reader(api)),
                             Objects.requireNonNullElse(client.getNamespace(), "default"),
                             properties.pullSecrets(),
                             properties.podPullSecrets()),

@@ -1,9 +1,7 @@
 package io.davit.admission.registry;
 
-import io.davit.admission.cluster.ClusterReader;
 import io.davit.model.json.Json;
 import io.davit.model.name.Names;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -19,9 +17,16 @@ import tools.jackson.databind.JsonNode;
  * @param ofPods whether a pod's own {@code imagePullSecrets} are used too
  * @see <a href="https://kubernetes.io/docs/concepts/containers/images/#config-json">Interpretation of config.json</a>
  */
-public record PullSecrets(ClusterReader cluster, String namespace, List<String> names, boolean ofPods) {
+public record PullSecrets(Source cluster, String namespace, List<String> names, boolean ofPods) {
 
     private static final int MAX_PER_POD = 16;
+
+    /** Reads objects of the core API group. */
+    public interface Source {
+
+        /** Returns an empty object if there is none of this name. */
+        JsonNode get(String namespace, String resource, String name) throws RegistryException;
+    }
 
     /** The fields of a pod that select its credentials. Pods of the same scope may share a cached result. */
     public record Scope(String namespace, String serviceAccount, List<String> secrets) {
@@ -52,32 +57,19 @@ public record PullSecrets(ClusterReader cluster, String namespace, List<String> 
         if (ofPods) {
             // Unlike a pod, a template has not inherited the pull secrets of its ServiceAccount.
             List<String> own = scope.secrets().isEmpty()
-                    ? namesIn(read(scope.namespace(), "serviceaccounts", scope.serviceAccount()))
+                    ? namesIn(cluster.get(scope.namespace(), "serviceaccounts", scope.serviceAccount()))
                     : scope.secrets();
             for (String name : own) {
-                secrets.add(read(scope.namespace(), "secrets", name));
+                secrets.add(cluster.get(scope.namespace(), "secrets", name));
             }
         }
         for (String name : names) {
-            secrets.add(read(namespace, "secrets", name));
+            secrets.add(cluster.get(namespace, "secrets", name));
         }
         return secrets.stream()
                 .flatMap(secret -> authorizationsIn(secret.path("data"), image).stream())
                 .distinct()
                 .toList();
-    }
-
-    private JsonNode read(String in, String resource, String name) throws RegistryException {
-        try {
-            return cluster.get("/api/v1/namespaces/%s/%s/%s"
-                    .formatted(URLEncoder.encode(in, StandardCharsets.UTF_8), resource, name));
-        } catch (ClusterReader.Refused e) {
-            if (e.isNotFound()) {
-                return Json.object();
-            }
-            throw new RegistryException("the service %s get %s/%s in namespace %s"
-                    .formatted(e.isForbidden() ? "may not" : "failed to", resource, name, in));
-        }
     }
 
     private static List<String> authorizationsIn(JsonNode data, ImageReference image) {

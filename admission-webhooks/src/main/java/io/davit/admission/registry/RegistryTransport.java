@@ -1,5 +1,6 @@
 package io.davit.admission.registry;
 
+import io.davit.model.proxy.EnvironmentProxy;
 import io.davit.pki.ClientTls;
 import io.davit.pki.Pem;
 import java.net.URI;
@@ -42,6 +43,7 @@ public final class RegistryTransport implements AutoCloseable {
         this.allowed = allowed;
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
+                .proxy(EnvironmentProxy.SYSTEM)
                 .connectTimeout(Duration.ofSeconds(5))
                 .sslContext(ClientTls.trusting(caBundle.isBlank() ? List.of() : withDefaults(caBundle), null))
                 .build();

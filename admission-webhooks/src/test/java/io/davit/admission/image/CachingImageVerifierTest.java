@@ -6,6 +6,7 @@ import com.google.common.hash.Hashing;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.davit.admission.cluster.ClusterReader;
+import io.davit.admission.cluster.StoredPullSecrets;
 import io.davit.admission.registry.AllowedRegistries;
 import io.davit.admission.registry.ImageReference;
 import io.davit.admission.registry.PullSecrets;
@@ -135,7 +136,7 @@ class CachingImageVerifierTest {
                 Stream.of(servers).map(each -> "http://" + host(each)).toList());
         return new CachingImageVerifier(
                 new RegistryTransport(allowed, ""),
-                new PullSecrets((path, _) -> read(path), "guard", List.of(), true),
+                new PullSecrets(new StoredPullSecrets((path, _) -> read(path)), "guard", List.of(), true),
                 Duration.ofHours(1),
                 () -> now);
     }
