@@ -1,6 +1,5 @@
 package io.davit.app.kubeadm;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.davit.admission.verdict.Result;
 import io.davit.app.server.BundledManifests;
 import io.davit.app.server.ClusterInfo;
@@ -93,11 +92,11 @@ public final class AddonController implements Controller {
         }
         if (nodes.all().stream()
                 .noneMatch(node -> isUnlabeledKubelet(node) && created(node).isBefore(configured.get()))) {
-            var patch = JsonNodeFactory.instance.objectNode();
-            patch.putObject("metadata").putObject("labels").put(NODE_LABEL, "true");
+            var patch = Map.of("metadata", Map.of("labels", Map.of(NODE_LABEL, "true")));
+            String path = "/api/v1/nodes/" + key.name() + "?fieldManager=" + MANAGER;
             nodes.get(key)
                     .filter(AddonController::isUnlabeledKubelet)
-                    .ifPresent(node -> api.merge(Node.class, node.getMetadata(), patch, MANAGER));
+                    .ifPresent(_ -> api.send("PATCH", path, "application/merge-patch+json", patch));
         }
         return Result.done();
     }
