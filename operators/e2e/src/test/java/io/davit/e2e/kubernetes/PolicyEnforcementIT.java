@@ -1,0 +1,141 @@
+package io.davit.e2e.kubernetes;
+
+import static io.davit.e2e.kubernetes.Node.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.e2e.Guide;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The webhook service's chart and image under the failures that the guide describes. */
+@Tag("e2e")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class PolicyEnforcementIT {
+
+    private static final String PODS =
+            "--namespace policies --selector app.kubernetes.io/name=davit-admission-webhooks";
+    private static final String SCALE =
+            "kubectl --namespace policies scale deployment/policies-davit-admission-webhooks --replicas ";
+    private static final String CREATE_POD = "kubectl run web --image nginx:1.29 --dry-run=server";
+
+    private Node node;
+    private Guide guide;
+
+    @BeforeAll
+    void install(@TempDir Path directory) throws Exception {
+        guide = Guide.page("policy-enforcement.md");
+        node = new Node(directory);
+        node.start(System.getProperty("kubernetes.oldest"));
+        node.importImage("davit-admission-webhooks");
+        node.run(Guide.page("webhook-service.md").command("helm install") + " --wait");
+        node.apply(Guide.page("webhook-service.md").yaml("name: team-label"));
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        node.stop();
+    }
+
+    @Test
+    @Order(1)
+    void reportsThatTheApiServerCannotReachThePods() throws Exception {
+        awaitReason("team-label", "Active");
+
+        node.run(
+                "iptables --insert OUTPUT --protocol tcp --destination 10.244.0.0/24 --dport 9443 --match conntrack --ctstate DNAT --jump DROP");
+
+        node.run("! " + guide.command("helm test"));
+        assertThat(node.run("kubectl --namespace policies logs policies-davit-admission-webhooks-test"))
+                .contains("Policies are not being evaluated");
+        awaitReason("team-label", "WebhookUnavailable");
+        eventually(() -> assertThat(node.run("kubectl --namespace policies get events"))
+                .contains("WebhookUnavailable", "WebhooksUnregistered"));
+    }
+
+    @Test
+    @Order(2)
+    void isReachedInTheHostNetwork() throws Exception {
+        node.run("helm upgrade policies charts/admission-webhooks --namespace policies --reuse-values --wait --values "
+                + node.file(guide.yaml("failClosed") + """
+
+        hostNetwork: true
+        replicas: 1
+        webhooks: {port: 9444}
+        policies: {ready: {host-access: Deny}, reads: [{apiGroups: [""], resources: [configmaps]}]}
+        """));
+
+        awaitRejection("(team-label)");
+        node.run(guide.command("helm test"));
+    }
+
+    /** The cluster has 100 MB of ConfigMaps, which the policy both looks up and has scanned. */
+    @Test
+    @Order(3)
+    void aPolicyOverBudgetFailsAlone() throws Exception {
+        node.apply("""
+        apiVersion: davit.io/v1
+        kind: ValidatingPolicy
+        metadata: {name: settings, annotations: {davit.io/lookups: "maps: {apiVersion: v1, kind: ConfigMap}"}}
+        spec:
+          validationActions: [Audit]
+          matchConstraints:
+            resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]
+          validations: [{expression: "'settings' in variables.maps"}]
+        """);
+
+        awaitReason("settings", "OverBudget");
+        eventually(() ->
+                assertThat(node.run("kubectl logs --tail -1 " + PODS)).containsSubsequence("memory budget", "Scanned"));
+        assertThat(node.get("pods " + PODS).findValuesAsString("restartCount")).containsOnly("0");
+        awaitRejection("(team-label)");
+        node.run("kubectl delete validatingpolicies.davit.io settings");
+    }
+
+    @Test
+    @Order(4)
+    void recoversFromTheLossOfAllPodsAndARestartOfTheControlPlane() throws Exception {
+        node.run(node.killContainers("--all-namespaces") + """
+        kubectl delete pods --all --all-namespaces --force
+        kubectl create deployment shop --image nginx:1.29 --dry-run=server 2>&1 | grep 'failed calling webhook'
+        kill -KILL $(cat /run/kube-apiserver.pid /run/kube-controller-manager.pid /run/kubelet.pid)
+        """);
+
+        awaitRejection("(team-label)");
+        node.run(CREATE_POD + " --labels team=a");
+    }
+
+    @Test
+    @Order(5)
+    void staysClosedWithoutReplicasUntilTheGlassIsBroken() throws Exception {
+        node.run(SCALE + 0);
+        eventually(() -> assertThat(node.get("pods " + PODS).path("items")).isEmpty());
+        awaitRejection("failed calling webhook");
+        node.run("kubectl create service clusterip web --tcp 80");
+
+        node.run(guide.command("kubectl patch"));
+        eventually(() -> node.run(CREATE_POD));
+
+        node.run(SCALE + 1);
+        awaitRejection("(team-label)");
+    }
+
+    private void awaitRejection(String message) {
+        eventually(() -> assertThat(node.run("! " + CREATE_POD)).contains(message));
+    }
+
+    private void awaitReason(String policy, String reason) {
+        eventually(() -> assertThat(node.get("validatingpolicies.davit.io/" + policy)
+                        .at("/status/conditions")
+                        .toString())
+                .contains('"' + reason + '"'));
+    }
+}
