@@ -24,17 +24,16 @@ import io.davit.admission.webhook.PolicyWebhook;
 import io.davit.admission.webhook.PolicyWebhook.Phase;
 import io.davit.admission.webhook.ViolationRecorder;
 import io.davit.operator.client.ClusterClient;
-import io.davit.webhook.Webhooks;
-import io.davit.webhook.boot.WebhookProperties;
+import io.davit.webhook.WebhookStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -161,7 +160,7 @@ public class AdmissionApplication {
     }
 
     @Bean
-    WebhookMonitor webhookMonitor(ObjectProvider<Webhooks> webhooks, ServiceEvents events, MeterRegistry meters) {
+    WebhookMonitor webhookMonitor(ObjectProvider<WebhookStatus> webhooks, ServiceEvents events, MeterRegistry meters) {
         WebhookMonitor monitor = new WebhookMonitor(webhooks::getIfAvailable, events, Clock.systemUTC());
         Gauge.builder("davit.admission.unregistered.timestamp", monitor::lastUnregistered)
                 .description("Time at which the watchdog last unregistered the webhooks")
@@ -179,14 +178,8 @@ public class AdmissionApplication {
     }
 
     @Bean
-    PolicyDiagnostics policyDiagnostics(
-            KubernetesClient client,
-            ClusterClient api,
-            WatchedObjects watched,
-            ObjectProvider<WebhookProperties> webhook) {
-        Set<String> excluded = new HashSet<>();
-        webhook.ifAvailable(properties -> excluded.addAll(
-                properties.uncheckedNamespaces(Objects.requireNonNullElse(client.getNamespace(), "default"))));
+    PolicyDiagnostics policyDiagnostics(ClusterClient api, WatchedObjects watched, Optional<WebhookStatus> webhooks) {
+        Set<String> excluded = webhooks.map(WebhookStatus::excludedNamespaces).orElse(Set.of());
         return new PolicyDiagnostics(WatchedObjects.reader(api), watched, excluded, Clock.systemUTC());
     }
 

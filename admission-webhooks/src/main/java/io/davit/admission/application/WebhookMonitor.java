@@ -1,7 +1,7 @@
 package io.davit.admission.application;
 
 import io.davit.admission.resource.WebhookState;
-import io.davit.webhook.Webhooks;
+import io.davit.webhook.WebhookStatus;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,14 +14,14 @@ final class WebhookMonitor {
 
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(15);
 
-    private final Supplier<@Nullable Webhooks> webhooks;
+    private final Supplier<@Nullable WebhookStatus> webhooks;
     private final ServiceEvents events;
     private final Clock clock;
     private @Nullable Instant failingSince;
     private volatile WebhookState state = new WebhookState.Unknown();
 
     /** @param webhooks returns null if they are disabled */
-    WebhookMonitor(Supplier<@Nullable Webhooks> webhooks, ServiceEvents events, Clock clock) {
+    WebhookMonitor(Supplier<@Nullable WebhookStatus> webhooks, ServiceEvents events, Clock clock) {
         this.webhooks = webhooks;
         this.events = events;
         this.clock = clock;
@@ -34,16 +34,16 @@ final class WebhookMonitor {
     /** Returns when the watchdog last unregistered the webhooks, in epoch seconds, or 0. */
     long lastUnregistered() {
         return Optional.ofNullable(webhooks.get())
-                .flatMap(Webhooks::lastUnregistered)
+                .flatMap(WebhookStatus::lastUnregistered)
                 .map(Instant::getEpochSecond)
                 .orElse(0L);
     }
 
     void update() {
-        Webhooks current = webhooks.get();
+        WebhookStatus current = webhooks.get();
         if (current == null) {
             state = new WebhookState.Disabled();
-        } else if (current.areAsked()) {
+        } else if (current.isAvailable()) {
             failingSince = null;
             state = new WebhookState.Available();
         } else if (failingSince == null) {

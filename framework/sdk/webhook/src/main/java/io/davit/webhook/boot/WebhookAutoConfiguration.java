@@ -11,6 +11,7 @@ import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
 import io.davit.operator.runtime.boot.OperatorMode;
 import io.davit.operator.runtime.boot.OperatorProperties;
 import io.davit.operator.runtime.boot.StartFailure;
+import io.davit.webhook.WebhookStatus;
 import io.davit.webhook.Webhooks;
 import io.davit.webhook.review.AdmissionWebhook;
 import io.davit.webhook.review.ConstraintCheck;
@@ -85,6 +86,12 @@ public final class WebhookAutoConfiguration {
                         conversions,
                         constraints.getIfAvailable(ConstraintCheck::none),
                         meters.getIfAvailable(CompositeMeterRegistry::new));
+    }
+
+    @Bean
+    WebhookStatus davitWebhookStatus(
+            ObjectProvider<Webhooks> webhooks, WebhookProperties properties, ObjectProvider<KubernetesClient> client) {
+        return new DefaultWebhookStatus(webhooks::getObject, properties, client::getObject);
     }
 
     @Bean

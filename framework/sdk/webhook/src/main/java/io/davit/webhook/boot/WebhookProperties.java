@@ -58,7 +58,7 @@ public record WebhookProperties(
      *
      * @param own the application's namespace
      */
-    public Set<String> uncheckedNamespaces(String own) {
+    Set<String> uncheckedNamespaces(String own) {
         Set<String> excluded = new HashSet<>(excludedNamespaces);
         if (service != null) {
             excluded.add(own);
