@@ -9,14 +9,18 @@ import io.davit.kinds.type.BuiltInSchemas;
 import io.davit.model.GroupVersionKind;
 import io.davit.policy.MatchConstraints;
 import io.davit.policy.PolicyTypeCheck;
+import io.davit.schema.Schema;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -71,12 +75,27 @@ final class UndefinedFields {
                     .map(MatchResult::group)
                     .toList();
             for (String error : errors) {
-                if (Collections.frequency(errors, error) >= kinds.size()) {
+                String field = error.substring(error.indexOf('\'') + 1, error.length() - 1);
+                if (Collections.frequency(errors, error) >= kinds.size()
+                        && matched.stream()
+                                .noneMatch(each -> hides(BuiltInSchemas.of(each.kind()), field, new HashSet<>()))) {
                     return Optional.of(paths.get(warning.fieldRef()) + " has an error at " + error);
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns whether a schema has a field of this name that CEL types omit, as they do quantities. */
+    private static boolean hides(@Nullable Schema schema, String field, Set<String> visited) {
+        if (schema == null || (!schema.reference().isEmpty() && !visited.add(schema.reference()))) {
+            return false;
+        }
+        Schema property = schema.property(field);
+        return (property != null && Type.of(property, false) == null)
+                || hides(schema.items(), field, visited)
+                || hides(schema.additionalProperties(), field, visited)
+                || schema.properties().values().stream().anyMatch(each -> hides(each, field, visited));
     }
 
     private static PolicyTypeCheck.TypedKind typed(GroupVersionKind kind) {
