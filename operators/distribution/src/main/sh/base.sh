@@ -45,9 +45,17 @@ make_base() {
   [ -L "$layers/shell/bin/sh" ] || ln -s /usr/bin/dash "$layers/shell/bin/sh"
 }
 
-# GNU tar, and the commands that the operators run beside it in a data mover pod.
+# restic, GNU tar, and the commands that the operators run beside them in a data mover pod.
 make_data_mover() {
+  local restic
+  # Debian 12 has restic 0.14, which can neither resume a restore nor report it as JSON.
+  if ! restic=$(command -v restic) || [[ $("$restic" version) != "restic 0.18."* ]]; then
+    echo "The data mover image needs restic 0.18 on the PATH: use its official binary, or conda-forge's." >&2
+    return 1
+  fi
   unpack "$layers/data-mover" tar coreutils findutils libacl1 libattr1 libgmp10 libpcre2-8-0 libselinux1
   # The operator parses tar's messages, so they must not be translated.
   rm -rf "$layers/data-mover"/usr/share/{info,locale}
+  install -D "$restic" "$layers/data-mover/usr/bin/restic"
+  install -D -m 644 "$sources/restic.copyright" "$layers/data-mover/usr/share/doc/restic/copyright"
 }

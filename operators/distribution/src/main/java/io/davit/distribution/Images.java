@@ -89,7 +89,7 @@ public final class Images {
                 .addEnvironmentVariable("LANG", "C.UTF-8");
     }
 
-    /** Returns the data mover image: a shell and GNU tar, without Java. */
+    /** Returns the data mover image: a shell, restic and GNU tar, without Java. */
     private JibContainerBuilder dataMover() throws IOException {
         return labeled(DATA_MOVER, libraries())
                 .addFileEntriesLayer(Layer.of(layers.resolve("shell"), time))
