@@ -14,6 +14,10 @@ public record ContentHash(long first, long second, long third, long fourth) {
     private static final int LENGTH = 32;
     private static final int PART = 16 << 10;
 
+    public static ContentHash of(byte[] content) {
+        return of(content, content.length);
+    }
+
     public static ContentHash of(byte[] content, int length) {
         return of(content, 0, length);
     }
@@ -32,8 +36,7 @@ public record ContentHash(long first, long second, long third, long fourth) {
     }
 
     public static ContentHash of(MessageDigest digest) {
-        ByteBuffer bytes = ByteBuffer.wrap(digest.digest());
-        return new ContentHash(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
+        return read(ByteBuffer.wrap(digest.digest()));
     }
 
     public static MessageDigest digest() {
@@ -45,15 +48,29 @@ public record ContentHash(long first, long second, long third, long fourth) {
     }
 
     public static ContentHash read(CodedInputStream in) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(in.readRawBytes(LENGTH));
+        return read(ByteBuffer.wrap(in.readRawBytes(LENGTH)));
+    }
+
+    /** Reads the next 32 bytes, whatever the buffer's byte order. */
+    public static ContentHash read(ByteBuffer in) {
+        ByteBuffer bytes = in.slice();
+        in.position(in.position() + LENGTH);
         return new ContentHash(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
+    }
+
+    /** @throws IllegalArgumentException unless the string has 64 hexadecimal digits */
+    public static ContentHash parse(String hex) {
+        if (hex.length() != 2 * LENGTH) {
+            throw new IllegalArgumentException("not a SHA-256 digest");
+        }
+        return read(ByteBuffer.wrap(HexFormat.of().parseHex(hex)));
     }
 
     public void write(CodedOutputStream out) throws IOException {
         out.writeRawBytes(bytes());
     }
 
-    private byte[] bytes() {
+    public byte[] bytes() {
         return ByteBuffer.allocate(LENGTH)
                 .putLong(first)
                 .putLong(second)

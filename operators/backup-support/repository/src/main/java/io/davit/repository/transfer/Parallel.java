@@ -1,7 +1,15 @@
 package io.davit.repository.transfer;
 
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -25,5 +33,39 @@ public final class Parallel {
         return atOnce <= 1
                 ? values.stream().map(function)
                 : values.stream().gather(Gatherers.mapConcurrent(atOnce, function));
+    }
+
+    /** Runs an action for each value. A failure or an interrupt cancels the others, and is thrown once they have stopped. */
+    public static <T> void forEach(int atOnce, List<T> values, Consumer<T> action) {
+        if (atOnce <= 1 || values.size() <= 1) {
+            values.forEach(action);
+            return;
+        }
+        try (ExecutorService threads = Executors.newFixedThreadPool(
+                atOnce, Thread.ofPlatform().daemon().factory())) {
+            CompletionService<T> results = new ExecutorCompletionService<>(threads);
+            try {
+                for (T value : values) {
+                    var _ = results.submit(() -> action.accept(value), value);
+                }
+                for (int done = 0; done < values.size(); done++) {
+                    results.take().get();
+                }
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof RuntimeException failure
+                        ? failure
+                        : new IllegalStateException(e.getCause());
+            } catch (InterruptedException e) {
+                throw interrupted(e);
+            } finally {
+                threads.shutdownNow();
+            }
+        }
+    }
+
+    /** Restores the thread's interrupt status, and returns an exception that ends its work. */
+    public static RepositoryException interrupted(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return new RepositoryException(Reason.Abandoned, "interrupted", cause);
     }
 }

@@ -1,0 +1,75 @@
+package io.davit.repository.restic.format;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdException;
+import io.davit.repository.chunk.ContentHash;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.DigestInputStream;
+
+/**
+ * A chunk of a file, or a directory listing, in a pack.
+ *
+ * @param tree whether it is a directory listing
+ * @param length its size in the pack
+ * @param uncompressedLength zero if it is not compressed
+ */
+public record Blob(ContentHash id, boolean tree, int offset, int length, int uncompressedLength) {
+
+    /** The size of restic's largest chunks. Only trees can be larger, and those are decompressed as streams. */
+    static final int MAX_CHUNK = 8 << 20;
+
+    public Blob {
+        if (offset < 0
+                || length < ResticKey.OVERHEAD
+                || uncompressedLength < 0
+                || (!tree && (uncompressedLength > MAX_CHUNK || length > MAX_CHUNK + MAX_CHUNK / 8))) {
+            throw new FormatException("blob " + id + " has an invalid size");
+        }
+    }
+
+    /** Returns the size of the content. */
+    public int size() {
+        return uncompressedLength == 0 ? length - ResticKey.OVERHEAD : uncompressedLength;
+    }
+
+    /** Returns the content of a chunk, after checking its hash. */
+    public byte[] decode(ResticKey key, byte[] stored) {
+        try {
+            byte[] content = uncompressedLength == 0
+                    ? key.decrypt(stored)
+                    : Zstd.decompress(key.decrypt(stored), uncompressedLength);
+            require(ContentHash.of(content), content.length);
+            return content;
+        } catch (ZstdException e) {
+            throw new FormatException("blob " + id + " cannot be decompressed", e);
+        }
+    }
+
+    /** Like {@link #decode}, for content of any size. */
+    public InputStream open(ResticKey key, byte[] stored) {
+        if (uncompressedLength <= MAX_CHUNK) {
+            return new ByteArrayInputStream(decode(key, stored));
+        }
+        byte[] compressed = key.decrypt(stored);
+        try (DigestInputStream content =
+                new DigestInputStream(JsonFiles.decompress(compressed, 0), ContentHash.digest())) {
+            byte[] buffer = new byte[1 << 14];
+            long size = 0;
+            for (int count; size <= size() && (count = content.read(buffer)) >= 0; ) {
+                size += count;
+            }
+            require(ContentHash.of(content.getMessageDigest()), size);
+            return JsonFiles.decompress(compressed, 0);
+        } catch (IOException e) {
+            throw new FormatException("blob " + id + " cannot be decompressed", e);
+        }
+    }
+
+    private void require(ContentHash hash, long size) {
+        if (!hash.equals(id) || size != size()) {
+            throw new FormatException("blob " + id + " does not match its hash");
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.davit.repository.restic.format;
+
+import io.davit.repository.chunk.ContentHash;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Reads blobs from their packs. Small blobs are read in cached blocks, because their neighbors usually follow. Thread-safe. */
+public final class BlobReader {
+
+    private static final int BLOCK = 256 << 10;
+    private static final int CACHED_BLOCKS = 32;
+
+    private record Block(ContentHash pack, int number) {}
+
+    private final ResticKey key;
+    private final BlobIndex index;
+    private final Function<ContentHash, PackFile.Ranges> packs;
+    private final Consumer<ContentHash> onDamage;
+    private final LinkedHashMap<Block, byte[]> cache = new LinkedHashMap<>(CACHED_BLOCKS, 1, true);
+
+    /** @param onDamage receives the ID of a pack before a {@link FormatException} reports its damage */
+    public BlobReader(
+            ResticKey key,
+            BlobIndex index,
+            Function<ContentHash, PackFile.Ranges> packs,
+            Consumer<ContentHash> onDamage) {
+        this.key = key;
+        this.index = index;
+        this.packs = packs;
+        this.onDamage = onDamage;
+    }
+
+    BlobIndex index() {
+        return index;
+    }
+
+    byte[] chunk(int number) {
+        return read(number, (blob, stored) -> blob.decode(key, stored));
+    }
+
+    InputStream tree(int number) {
+        return read(number, (blob, stored) -> blob.open(key, stored));
+    }
+
+    /** Returns a blob as it is stored, after authenticating it. */
+    public byte[] stored(int number) {
+        return read(number, (_, stored) -> {
+            key.decrypt(stored);
+            return stored;
+        });
+    }
+
+    private <T> T read(int number, BiFunction<Blob, byte[], T> decoder) {
+        Blob blob = index.blob(number);
+        ContentHash pack = index.packOf(number).id();
+        try {
+            return decoder.apply(
+                    blob,
+                    blob.length() > BLOCK
+                            ? packs.apply(pack).read(blob.offset(), blob.length())
+                            : fromBlocks(pack, blob));
+        } catch (FormatException e) {
+            onDamage.accept(pack);
+            throw new FormatException("pack " + pack + " is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    private synchronized byte[] fromBlocks(ContentHash pack, Blob blob) {
+        ByteBuffer stored = ByteBuffer.allocate(blob.length());
+        while (stored.hasRemaining()) {
+            int at = blob.offset() + stored.position();
+            byte[] block = cache.computeIfAbsent(
+                    new Block(pack, at / BLOCK), each -> packs.apply(pack).read(each.number() * BLOCK, BLOCK));
+            if (cache.size() > CACHED_BLOCKS) {
+                cache.pollFirstEntry();
+            }
+            if (block.length <= at % BLOCK) {
+                throw new FormatException("it is truncated");
+            }
+            stored.put(block, at % BLOCK, Math.min(stored.remaining(), block.length - at % BLOCK));
+        }
+        return stored.array();
+    }
+}

@@ -1,0 +1,119 @@
+package io.davit.repository.restic.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.model.json.Json;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.crypto.engines.AESEngine;
+import org.bouncycastle.crypto.generators.SCrypt;
+import org.bouncycastle.crypto.macs.Poly1305;
+import org.bouncycastle.crypto.params.KeyParameter;
+import org.bouncycastle.crypto.params.ParametersWithIV;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Encrypts with AES-256-CTR and authenticates with Poly1305-AES. Thread-safe. */
+public final class ResticKey {
+
+    public static final int LENGTH = 64;
+    public static final int NONCE_LENGTH = 16;
+    public static final int SALT_LENGTH = 64;
+
+    private static final int MAC_LENGTH = 16;
+    static final int OVERHEAD = NONCE_LENGTH + MAC_LENGTH;
+
+    /** Passwords are 256 random bits, so a higher cost would only slow every transfer. */
+    private static final int SCRYPT_COST = 1024;
+
+    private static final int SCRYPT_BLOCK_SIZE = 8;
+
+    /** The JVM uses the CPU's AES instructions only after many calls. */
+    private static final int SLICE = 4 << 10;
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final byte[] encryption;
+    private final byte[] macK;
+    private final byte[] macR;
+
+    public ResticKey(byte[] key) {
+        this.encryption = Arrays.copyOfRange(key, 0, 32);
+        this.macK = Arrays.copyOfRange(key, 32, 48);
+        this.macR = Arrays.copyOfRange(key, 48, LENGTH);
+    }
+
+    /** Returns the key file with which a password unlocks this key. The same arguments give the same file. */
+    public byte[] keyFile(String password, byte[] salt) {
+        ObjectNode master = Json.object().put("encrypt", encryption);
+        master.putObject("mac").put("k", macK).put("r", macR);
+        ResticKey wrapping = new ResticKey(
+                SCrypt.generate(password.getBytes(UTF_8), salt, SCRYPT_COST, SCRYPT_BLOCK_SIZE, 1, LENGTH));
+        return Json.bytes(Json.object()
+                .put("username", "davit")
+                .put("kdf", "scrypt")
+                .put("N", SCRYPT_COST)
+                .put("r", SCRYPT_BLOCK_SIZE)
+                .put("p", 1)
+                .put("salt", salt)
+                .put("data", wrapping.encrypt(Json.bytes(master), Arrays.copyOf(salt, NONCE_LENGTH))));
+    }
+
+    public byte[] encrypt(byte[] plain) {
+        byte[] nonce = new byte[NONCE_LENGTH];
+        RANDOM.nextBytes(nonce);
+        return encrypt(plain, nonce);
+    }
+
+    /** @param nonce must never be used for other content */
+    public byte[] encrypt(byte[] plain, byte[] nonce) {
+        byte[] sealed = Arrays.copyOf(nonce, plain.length + OVERHEAD);
+        applyKeyStream(nonce, plain, 0, sealed, NONCE_LENGTH, plain.length);
+        System.arraycopy(mac(sealed), 0, sealed, sealed.length - MAC_LENGTH, MAC_LENGTH);
+        return sealed;
+    }
+
+    public byte[] decrypt(byte[] sealed) {
+        if (sealed.length < OVERHEAD
+                || !MessageDigest.isEqual(
+                        mac(sealed), Arrays.copyOfRange(sealed, sealed.length - MAC_LENGTH, sealed.length))) {
+            throw new FormatException("its authentication code does not match");
+        }
+        byte[] plain = new byte[sealed.length - OVERHEAD];
+        applyKeyStream(sealed, sealed, NONCE_LENGTH, plain, 0, plain.length);
+        return plain;
+    }
+
+    private void applyKeyStream(byte[] nonce, byte[] in, int from, byte[] out, int to, int length) {
+        try {
+            Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
+            cipher.init(
+                    Cipher.ENCRYPT_MODE,
+                    new SecretKeySpec(encryption, "AES"),
+                    new IvParameterSpec(nonce, 0, NONCE_LENGTH));
+            for (int done = 0; done < length; done += SLICE) {
+                cipher.update(in, from + done, Math.min(SLICE, length - done), out, to + done);
+            }
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private byte[] mac(byte[] sealed) {
+        Poly1305 mac = new Poly1305(AESEngine.newInstance());
+        byte[] key = ByteBuffer.allocate(macR.length + macK.length)
+                .put(macR)
+                .put(macK)
+                .array();
+        mac.init(new ParametersWithIV(new KeyParameter(key), sealed, 0, NONCE_LENGTH));
+        mac.update(sealed, NONCE_LENGTH, sealed.length - OVERHEAD);
+        byte[] code = new byte[MAC_LENGTH];
+        mac.doFinal(code, 0);
+        return code;
+    }
+}

@@ -1,0 +1,111 @@
+package io.davit.repository.restic.format;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Arrays;
+
+/**
+ * The pax header of a file. Commons Compress cannot write sparse files, binary attributes or names that are not UTF-8.
+ *
+ * @see <a href="https://www.gnu.org/software/tar/manual/html_node/Standard.html">Basic Tar Format</a>
+ */
+final class TarHeader {
+
+    static final int BLOCK = 512;
+
+    private static final int NAME_LENGTH = 100;
+    private static final int CHECKSUM_OFFSET = 148;
+
+    private final FileNode node;
+    private final String name;
+    private final StringBuilder records = new StringBuilder();
+
+    TarHeader(FileNode node) {
+        this.node = node;
+        this.name = "./" + node.rawPath + (node.isDirectory() && !node.rawPath.isEmpty() ? "/" : "");
+    }
+
+    /** Declares that the content starts with a map of its data regions. */
+    void sparse(long size) {
+        record("GNU.sparse.major", "1");
+        record("GNU.sparse.minor", "0");
+        record("GNU.sparse.name", name);
+        record("GNU.sparse.realsize", Long.toString(size));
+    }
+
+    byte[] encode(char type, String link, long size) {
+        Instant time = node.modified();
+        record("path", name);
+        record(
+                "mtime",
+                BigDecimal.valueOf(time.getNano(), 9)
+                        .add(BigDecimal.valueOf(time.getEpochSecond()))
+                        .toPlainString());
+        if (!link.isEmpty()) {
+            record("linkpath", link);
+        }
+        node.attributes.forEach(
+                (key, value) -> record("SCHILY.xattr." + key.replace("%", "%25").replace("=", "%3D"), value));
+        int end = BLOCK + records.length() + padding(records.length());
+        return ByteBuffer.allocate(end + BLOCK)
+                .put(block("PaxHeader", 'x', "", records.length(), 0))
+                .put(records.toString().getBytes(ISO_8859_1))
+                .put(end, block(name, type, link, size, Math.max(0, time.getEpochSecond())))
+                .array();
+    }
+
+    static int padding(long size) {
+        return Math.floorMod(-size, BLOCK);
+    }
+
+    /** A record starts with its own length, including the digits of that number. */
+    private void record(String key, String value) {
+        String rest = " " + key + "=" + value + "\n";
+        int estimate = rest.length() + Integer.toString(rest.length()).length();
+        records.append(rest.length() + Integer.toString(estimate).length()).append(rest);
+    }
+
+    private byte[] block(String path, char type, String link, long size, long seconds) {
+        long major = ((node.device >>> 8) & 0xfff) | ((node.device >>> 32) & 0xfffff000L);
+        long minor = (node.device & 0xff) | ((node.device >>> 12) & 0xffffff00L);
+        ByteBuffer block = ByteBuffer.allocate(BLOCK)
+                .put(text(path, NAME_LENGTH))
+                .put(number(node.mode(), 8))
+                .put(number(node.uid(), 8))
+                .put(number(node.gid(), 8))
+                .put(number(size, 12))
+                .put(number(seconds, 12))
+                .put(text(" ".repeat(8), 8))
+                .put((byte) type)
+                .put(text(link, NAME_LENGTH))
+                .put(text("ustar", 6))
+                .put(text("00", 2))
+                .put(new byte[64])
+                .put(number(major, 8))
+                .put(number(minor, 8));
+        int checksum = 0;
+        for (byte each : block.array()) {
+            checksum += each & 0xff;
+        }
+        return block.put(CHECKSUM_OFFSET, number(checksum, 7)).array();
+    }
+
+    private static byte[] text(String raw, int length) {
+        return Arrays.copyOf(raw.getBytes(ISO_8859_1), length);
+    }
+
+    /** Uses octal digits if they fit, and otherwise base 256. */
+    private static byte[] number(long value, int length) {
+        String octal = Long.toOctalString(value);
+        if (octal.length() < length) {
+            return text("0".repeat(length - 1 - octal.length()) + octal, length);
+        }
+        return ByteBuffer.allocate(length)
+                .putLong(length - Long.BYTES, value)
+                .put(0, (byte) 0x80)
+                .array();
+    }
+}

@@ -1,0 +1,147 @@
+package io.davit.repository.restic.format;
+
+import io.davit.repository.transfer.PartsInputStream;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/** The files of a snapshot as a tar archive. A damaged chunk is reported and replaced by zeros, so that the other files follow. */
+public final class TarStream extends PartsInputStream {
+
+    private static final int READ_AHEAD = 3;
+
+    /** @param content null if the chunk is damaged or has only zeros */
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Chunk(
+            Blob blob, byte @Nullable [] content, @Nullable FormatException damage) {}
+
+    private final BlobReader blobs;
+    private final TreeWalker files;
+    private final boolean sparse;
+    private final BiConsumer<String, FormatException> onDamage;
+
+    /** The first path of each intact file that has hard links, by its inode. */
+    private final Map<String, String> linked = new HashMap<>();
+
+    private @Nullable Content current;
+    private boolean ended;
+
+    /**
+     * @param sparse whether the reader supports GNU tar's sparse files
+     * @param onDamage receives the path of each file that is omitted or incomplete
+     */
+    public TarStream(BlobReader blobs, TreeWalker files, boolean sparse, BiConsumer<String, FormatException> onDamage) {
+        this.blobs = blobs;
+        this.files = files;
+        this.sparse = sparse;
+        this.onDamage = onDamage;
+    }
+
+    @Override
+    protected byte @Nullable [] nextPart() {
+        if (current != null) {
+            return current.next();
+        }
+        if (ended) {
+            return null;
+        }
+        FileNode node = files.next();
+        if (node == null) {
+            ended = true;
+            return new byte[2 * TarHeader.BLOCK];
+        }
+        try {
+            return header(node);
+        } catch (FormatException e) {
+            onDamage.accept(node.path(), e);
+            return new byte[0];
+        }
+    }
+
+    private byte[] header(FileNode node) {
+        TarHeader header = new TarHeader(node);
+        return switch (node.type()) {
+            case "file" ->
+                node.links > 1 && linked.containsKey(node.inode)
+                        ? header.encode('1', "./" + linked.get(node.inode), 0)
+                        : begin(node, header);
+            case "symlink" -> header.encode('2', node.linkTarget, 0);
+            case "chardev" -> header.encode('3', "", 0);
+            case "dev" -> header.encode('4', "", 0);
+            case "dir" -> header.encode('5', "", 0);
+            case "fifo" -> header.encode('6', "", 0);
+            default -> throw new FormatException("its type is unknown");
+        };
+    }
+
+    private byte[] begin(FileNode node, TarHeader header) {
+        SparseMap regions = new SparseMap();
+        node.blobs().forEach(number -> regions.add(blobs.index().blob(number), sparse));
+        byte[] map = regions.encode();
+        if (map.length > 0) {
+            header.sparse(regions.size());
+        }
+        byte[] encoded = header.encode('0', "", map.length + regions.dataSize());
+        current = new Content(node, regions);
+        return ByteBuffer.allocate(encoded.length + map.length)
+                .put(encoded)
+                .put(map)
+                .array();
+    }
+
+    private Chunk fetch(int number) {
+        Blob blob = blobs.index().blob(number);
+        try {
+            return new Chunk(blob, SparseMap.isZeros(blob) ? null : blobs.chunk(number), null);
+        } catch (FormatException e) {
+            return new Chunk(blob, null, e);
+        }
+    }
+
+    @Override
+    public void close() {
+        files.close();
+    }
+
+    private final class Content {
+
+        private final FileNode node;
+        private final SparseMap regions;
+        private final Iterator<Chunk> chunks;
+        private long position;
+        private boolean damaged;
+
+        Content(FileNode node, SparseMap regions) {
+            this.node = node;
+            this.regions = regions;
+            this.chunks = node.chunks.length > 1
+                    ? node.blobs()
+                            .boxed()
+                            .gather(Gatherers.mapConcurrent(READ_AHEAD, TarStream.this::fetch))
+                            .iterator()
+                    : node.blobs().mapToObj(TarStream.this::fetch).iterator();
+        }
+
+        byte[] next() {
+            if (!chunks.hasNext()) {
+                if (node.links > 1 && !damaged) {
+                    linked.put(node.inode, node.rawPath);
+                }
+                current = null;
+                return new byte[TarHeader.padding(regions.dataSize())];
+            }
+            Chunk chunk = chunks.next();
+            if (chunk.damage() != null && !damaged) {
+                damaged = true;
+                onDamage.accept(node.path(), chunk.damage());
+            }
+            int length = regions.dataSize(position, chunk.blob().size());
+            position += chunk.blob().size();
+            return chunk.content() == null ? new byte[length] : chunk.content();
+        }
+    }
+}
