@@ -139,6 +139,12 @@ dataMover:
     # By default the operator's tag.
     tag: ""
     digest: ""
+  # Whether the pods use restic, which transfers only changes. Otherwise they send all files through the API server, one volume at a time.
+  restic: true
+  # The port of the operator's pod that restic connects to.
+  port: 8445
+  # How many volumes one run copies at a time.
+  parallelism: 3
   resources:
     requests:
       cpu: 10m

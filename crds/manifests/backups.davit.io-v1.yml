@@ -252,6 +252,12 @@ spec:
               schedule:
                 description: 'The schedule in cron format, such as "0 3 * * *". If omitted, create BackupRuns manually.'
                 type: string
+              scrubPeriodDays:
+                description: The number of days within which all stored volume data is read again to detect corruption, an equal share each day. Defaults to 30. Zero disables this.
+                format: int32
+                maximum: 2147483647
+                minimum: 0
+                type: integer
               snapshots:
                 description: The classes and timeouts of CSI volume snapshots.
                 properties:
@@ -491,9 +497,17 @@ spec:
                         cloneStorageClassName:
                           description: The StorageClass of the temporary PersistentVolumeClaim that SnapshotCopy reads. Its reclaim policy must be Delete. Defaults to the class of the original.
                           type: string
+                        excludedPaths:
+                          description: 'Files and directories to omit when files are copied, relative to the root of the volume, such as cache or logs/*.gz. The wildcards * and ? do not match a slash.'
+                          items:
+                            maxLength: 256
+                            pattern: '^(?:(\*|\.\*|\*\.\*|[.*]*[^./*\[\\\x00-\x1f][^/\[\\\x00-\x1f]*)(/(\*|\.\*|\*\.\*|[.*]*[^./*\[\\\x00-\x1f][^/\[\\\x00-\x1f]*))*)$'
+                            type: string
+                          maxItems: 64
+                          type: array
                         image:
                           default: 'docker.io/library/busybox:1.37'
-                          description: 'The image of the data mover pod, which reads and writes the files. It must provide sh, sleep and tar. The default value selects the operator''s data mover image, if one is configured.'
+                          description: 'The image of the data mover pod, which reads and writes the files. It must provide sh, sleep and tar, and restic 0.18 or later for incremental backups. The default value selects the operator''s data mover image, if one is configured.'
                           type: string
                         method:
                           description: How to back up the data. SnapshotCopy copies the files of a temporary snapshot to the location, Snapshot keeps a snapshot in the storage system, and Files copies the files of the volume itself. A volume without a VolumeSnapshotClass always uses Files. Defaults to Snapshot.
@@ -514,9 +528,17 @@ spec:
                         cloneStorageClassName:
                           description: The StorageClass of the temporary PersistentVolumeClaim that SnapshotCopy reads. Its reclaim policy must be Delete. Defaults to the class of the original.
                           type: string
+                        excludedPaths:
+                          description: 'Files and directories to omit when files are copied, relative to the root of the volume, such as cache or logs/*.gz. The wildcards * and ? do not match a slash.'
+                          items:
+                            maxLength: 256
+                            pattern: '^(?:(\*|\.\*|\*\.\*|[.*]*[^./*\[\\\x00-\x1f][^/\[\\\x00-\x1f]*)(/(\*|\.\*|\*\.\*|[.*]*[^./*\[\\\x00-\x1f][^/\[\\\x00-\x1f]*))*)$'
+                            type: string
+                          maxItems: 64
+                          type: array
                         image:
                           default: 'docker.io/library/busybox:1.37'
-                          description: 'The image of the data mover pod, which reads and writes the files. It must provide sh, sleep and tar. The default value selects the operator''s data mover image, if one is configured.'
+                          description: 'The image of the data mover pod, which reads and writes the files. It must provide sh, sleep and tar, and restic 0.18 or later for incremental backups. The default value selects the operator''s data mover image, if one is configured.'
                           type: string
                         method:
                           default: SnapshotCopy

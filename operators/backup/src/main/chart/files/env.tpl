@@ -22,7 +22,17 @@
   value: {{ join "," . | quote }}
 {{- end }}
 - name: DAVIT_BACKUP_DATAMOVER_PODTEMPLATE
-  value: {{ omit $mover "image" "resources" | toJson | quote }}
+  value: {{ omit $mover "image" "resources" "restic" "port" "parallelism" | toJson | quote }}
+{{- if dig "restic" true $mover }}
+- name: DAVIT_BACKUP_DATAMOVER_SERVERADDRESS
+  valueFrom:
+    fieldRef:
+      fieldPath: status.podIP
+- name: DAVIT_BACKUP_DATAMOVER_SERVERPORT
+  value: {{ $mover.port | default 8445 | quote }}
+- name: DAVIT_BACKUP_DATAMOVER_PARALLELISM
+  value: {{ $mover.parallelism | default 3 | quote }}
+{{- end }}
 {{- range $kind, $quantities := $mover.resources }}
 {{- $pairs := list }}
 {{- range $name, $quantity := $quantities }}

@@ -113,7 +113,49 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             Integer activeDeadlineSeconds,
 
             @JsonPropertyDescription("The classes and timeouts of CSI volume snapshots.") @Nullable
-            Snapshots snapshots) {
+            Snapshots snapshots,
+
+            @PositiveOrZero
+            @JsonPropertyDescription("The number of days within which all stored volume data is read again to detect"
+                    + " corruption, an equal share each day. Defaults to 30. Zero disables this.")
+            @Nullable
+            Integer scrubPeriodDays) {
+
+        /** Creates a spec with the default scrub period. */
+        public Spec(
+                @Nullable String source,
+                @Nullable List<Source> sources,
+                @Nullable String schedule,
+                @Nullable String timeZone,
+                boolean suspend,
+                ConcurrencyPolicy concurrencyPolicy,
+                @Nullable Long startingDeadlineSeconds,
+                @Nullable Integer retention,
+                @Nullable Gfs gfs,
+                @Nullable LocalObjectReference locationRef,
+                @Nullable Takeover takeover,
+                @Nullable Hooks hooks,
+                @Nullable Integer retentionDays,
+                @Nullable Integer activeDeadlineSeconds,
+                @Nullable Snapshots snapshots) {
+            this(
+                    source,
+                    sources,
+                    schedule,
+                    timeZone,
+                    suspend,
+                    concurrencyPolicy,
+                    startingDeadlineSeconds,
+                    retention,
+                    gfs,
+                    locationRef,
+                    takeover,
+                    hooks,
+                    retentionDays,
+                    activeDeadlineSeconds,
+                    snapshots,
+                    null);
+        }
 
         /** Creates a spec without expiry by age, with the default deadline and snapshot settings. */
         public Spec(
@@ -350,8 +392,17 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             + " SnapshotCopy reads. Its reclaim policy must be Delete. Defaults to the class of the original.";
 
     private static final String MOVER_IMAGE = "The image of the data mover pod, which reads and writes the files. It"
-            + " must provide sh, sleep and tar. The default value selects the operator's data mover image, if one is"
-            + " configured.";
+            + " must provide sh, sleep and tar, and restic 0.18 or later for incremental backups. The default value"
+            + " selects the operator's data mover image, if one is configured.";
+
+    private static final String EXCLUDED_PATHS = "Files and directories to omit when files are copied, relative to the"
+            + " root of the volume, such as cache or logs/*.gz. The wildcards * and ? do not match a slash.";
+
+    /** A file name other than {@code .}, {@code ..} and {@code **}, without the characters that tar and restic read differently. */
+    private static final String PATH_SEGMENT =
+            "(\\*|\\.\\*|\\*\\.\\*|[.*]*[^./*\\[\\\\\\x00-\\x1f][^/\\[\\\\\\x00-\\x1f]*)";
+
+    private static final String RELATIVE_PATH = PATH_SEGMENT + "(/" + PATH_SEGMENT + ")*";
 
     /** Selects the PVCs of a source's namespaces. */
     public record Volumes(
@@ -365,7 +416,20 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @JsonPropertyDescription(CLONE_CLASS) @Nullable String cloneStorageClassName,
 
             @Default("docker.io/library/busybox:1.37") @JsonPropertyDescription(MOVER_IMAGE)
-            String image) {}
+            String image,
+
+            @Size(max = 64) @JsonPropertyDescription(EXCLUDED_PATHS) @Nullable
+            List<@Size(max = 256) @Pattern(regexp = RELATIVE_PATH) String> excludedPaths) {
+
+        /** Selects volumes with all their files. */
+        public Volumes(
+                io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
+                VolumeMethod method,
+                @Nullable String cloneStorageClassName,
+                String image) {
+            this(selector, method, cloneStorageClassName, image, null);
+        }
+    }
 
     public record Volume(
             @JsonPropertyDescription("The namespace of the PersistentVolumeClaim. Defaults to the Backup's namespace.")
@@ -381,7 +445,20 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @JsonPropertyDescription(METHODS + " Defaults to Snapshot.") @Nullable
             VolumeMethod method,
 
-            @JsonPropertyDescription(CLONE_CLASS) @Nullable String cloneStorageClassName) {
+            @JsonPropertyDescription(CLONE_CLASS) @Nullable String cloneStorageClassName,
+
+            @Size(max = 64) @JsonPropertyDescription(EXCLUDED_PATHS) @Nullable
+            List<@Size(max = 256) @Pattern(regexp = RELATIVE_PATH) String> excludedPaths) {
+
+        /** Creates a volume with all its files. */
+        public Volume(
+                @Nullable String namespace,
+                String claimName,
+                String image,
+                @Nullable VolumeMethod method,
+                @Nullable String cloneStorageClassName) {
+            this(namespace, claimName, image, method, cloneStorageClassName, null);
+        }
 
         /** Creates a volume with the default method. */
         public Volume(@Nullable String namespace, String claimName, String image) {

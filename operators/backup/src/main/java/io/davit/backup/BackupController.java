@@ -76,6 +76,15 @@ public final class BackupController {
         }
     }
 
+    @External(keep = true, every = "1h", awaited = false)
+    void scrub(Backup backup, Progress<Void> background) {
+        try {
+            retentionTask.scrub(backup);
+        } catch (RuntimeException e) {
+            throw FailureCause.of(e).retry(backup);
+        }
+    }
+
     @Reported
     Optional<Condition> foreignRuns(Backup backup, Optional<RunOwnership.Notice> retention) {
         return retention.flatMap(RunOwnership.Notice::condition);

@@ -28,7 +28,6 @@ import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -247,9 +246,7 @@ final class BackupTask {
 
     /** Cleans up the volume snapshots that an interrupted attempt may have left. */
     private void settleSnapshots(Backup backup, RunId id, Optional<Run> copy) {
-        List<Backup.Source> sources = backup.getSpec().sources();
-        if (sources != null
-                && sources.stream().anyMatch(source -> source.volume() != null || source.volumes() != null)) {
+        if (Capture.hasVolumes(backup)) {
             UncommittedSnapshots.settle(api, id, copy);
         }
     }

@@ -59,7 +59,7 @@ record ClusterBackupEngine(KubernetesClient client, ClusterClient api, Clock clo
 
     @Override
     public Verification verify(RunReader run) {
-        return new BackupVerifier(clock).verify(run);
+        return new BackupVerifier(clock, false).verify(run);
     }
 
     @Override

@@ -13,12 +13,15 @@ import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.Run;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -33,6 +36,7 @@ final class RetentionTask {
     private static final Logger LOG = LoggerFactory.getLogger(RetentionTask.class);
 
     private static final Duration DAY = Duration.ofDays(1);
+    private static final int DEFAULT_SCRUB_DAYS = 30;
 
     private final ClusterClient api;
     private final LocationResolver locations;
@@ -67,6 +71,26 @@ final class RetentionTask {
         }
         try (Repository repository = locations.open(backup)) {
             return applyRetention(backup, repository);
+        }
+    }
+
+    /** Reads the share of the Backup's volume data that is due. Runs that need a corrupt file are no longer verified. */
+    void scrub(Backup backup) {
+        int days = Objects.requireNonNullElse(backup.getSpec().scrubPeriodDays(), DEFAULT_SCRUB_DAYS);
+        if (days == 0 || !Capture.hasVolumes(backup) || git.has(backup)) {
+            return;
+        }
+        try (Repository repository = locations.open(backup)) {
+            String series = Cache.metaNamespaceKeyFunc(backup);
+            List<RepositoryException> damage = repository.scrub(series, days);
+            if (!damage.isEmpty()) {
+                LOG.warn(
+                        "The scrub of Backup {} found {} corrupt files: {}",
+                        series,
+                        damage.size(),
+                        damage.getFirst().getMessage());
+                applyRetention(backup, repository);
+            }
         }
     }
 

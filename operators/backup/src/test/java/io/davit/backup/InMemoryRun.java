@@ -1,6 +1,8 @@
 package io.davit.backup;
 
 import io.davit.repository.index.Entry;
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.restic.VolumeReader;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
@@ -85,6 +87,11 @@ public final class InMemoryRun implements RunWriter, RunReader {
     @Override
     public byte[] read(Entry entry) {
         return get(entry.path());
+    }
+
+    @Override
+    public VolumeReader open(StoredVolume volume) {
+        throw new IllegalArgumentException("the run has no restic repository");
     }
 
     @Override

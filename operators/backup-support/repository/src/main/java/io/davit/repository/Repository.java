@@ -12,6 +12,7 @@ import io.davit.repository.gc.CollectionResult;
 import io.davit.repository.gc.PackCollector;
 import io.davit.repository.index.IndexReader;
 import io.davit.repository.pack.BlockReader;
+import io.davit.repository.restic.VolumeRepositories;
 import io.davit.repository.run.ClusterChoice;
 import io.davit.repository.run.DefaultRunReader;
 import io.davit.repository.run.IntegrityCheck;
@@ -247,7 +248,7 @@ public final class Repository implements AutoCloseable {
     public RunReader read(RunId id) {
         Manifest manifest = catalog.manifest(slot(id));
         return new DefaultRunReader(
-                manifest.run(), new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.list()));
+                manifest.run(), new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.list()), volumes());
     }
 
     /** Records the result of verifying a run. */
@@ -291,7 +292,7 @@ public final class Repository implements AutoCloseable {
      *     for this long are abandoned
      */
     public CollectionResult collectGarbage(Duration grace) {
-        return new PackCollector(blobStore, documents, catalog, clock.instant(), grace).run();
+        return new PackCollector(blobStore, documents, catalog, volumes(), clock.instant(), grace).run();
     }
 
     /**
@@ -299,7 +300,35 @@ public final class Repository implements AutoCloseable {
      * all data.
      */
     public List<RepositoryException> problems() {
-        return new IntegrityCheck(blobStore, catalog).problems();
+        return new IntegrityCheck(blobStore, catalog, volumes()).problems();
+    }
+
+    /**
+     * Reads the share of this cluster's volume data that is due, so that all of it is read once in a number of days.
+     *
+     * @return an error for each corrupt file, whose runs {@link #invalidateDamagedRuns} then finds
+     */
+    public List<RepositoryException> scrub(String series, int days) {
+        List<Run> runs = localRuns(series);
+        return runs.isEmpty() || isReadOnly()
+                ? List.of()
+                : volumes()
+                        .scrub(
+                                runs.stream()
+                                        .flatMap(run -> run.volumes().stream())
+                                        .toList(),
+                                days,
+                                runs.getLast().started(),
+                                clock.instant());
+    }
+
+    /** Returns the password with which plain restic opens the repositories of all volumes. It never changes. */
+    public String resticPassword() {
+        return volumes().password();
+    }
+
+    private VolumeRepositories volumes() {
+        return new VolumeRepositories(blobStore, derivedKeys);
     }
 
     /** Records a failed verification for each verified run that needs a lost or truncated pack. */
@@ -313,7 +342,7 @@ public final class Repository implements AutoCloseable {
     }
 
     private void invalidate(String prefix) {
-        new IntegrityCheck(blobStore, catalog).lostPacks(prefix).forEach((slot, damage) -> {
+        new IntegrityCheck(blobStore, catalog, volumes()).lostPacks(prefix).forEach((slot, damage) -> {
             if (catalog.list(slot.name()).runs().stream().anyMatch(Run::isVerified)) {
                 catalog.add(slot, new Verification(clock.instant(), false, 0, String.valueOf(damage.getMessage())));
             }

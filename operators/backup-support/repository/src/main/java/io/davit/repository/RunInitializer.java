@@ -14,6 +14,7 @@ import io.davit.repository.pack.ChunkIndex;
 import io.davit.repository.pack.PackId;
 import io.davit.repository.pack.PackUsage;
 import io.davit.repository.pack.PackWriter;
+import io.davit.repository.restic.VolumeRepositories;
 import io.davit.repository.run.DefaultRunWriter;
 import io.davit.repository.run.IntegrityCheck;
 import io.davit.repository.run.Manifest;
@@ -23,10 +24,12 @@ import io.davit.repository.run.RunCatalog;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunSlot;
 import io.davit.repository.run.RunSlotNames;
+import io.davit.repository.run.RunVolumes;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.WriterMarker;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +39,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Begins a run: finds out what is known already, in the order that {@code Collection} relies on. */
@@ -85,7 +89,17 @@ final class RunInitializer {
             Map<PackId, PackUsage> packs = find(id, known);
             PackWriter packWriter = new PackWriter(blobStore, derivedKeys, writer, known, packs);
             return Optional.of(new DefaultRunWriter(
-                    blobStore, documents, clock, id, origin, slot, mark, new Chunker(derivedKeys), packWriter));
+                    blobStore,
+                    documents,
+                    clock,
+                    id,
+                    origin,
+                    slot,
+                    mark,
+                    new Chunker(derivedKeys),
+                    packWriter,
+                    new RunVolumes(
+                            new VolumeRepositories(blobStore, derivedKeys), catalog, slot, mark, this::condemned)));
         } catch (RuntimeException e) {
             WriterMarker.remove(blobStore, slot);
             throw e;
@@ -155,18 +169,18 @@ final class RunInitializer {
 
     /** Returns the sizes of the packs that new runs may reuse. Must be called before any manifest is read. */
     private Map<String, Long> goodPacks() {
-        Set<String> condemned = new HashSet<>();
-        for (UnreferencedPacks each :
-                UnreferencedPacks.all(blobStore, documents).values()) {
-            if (each.isUnknown()) {
-                return Map.of();
-            }
-            condemned.addAll(each.packs());
-        }
+        Predicate<String> condemned = condemned();
         Map<String, Long> good = IntegrityCheck.sizes(blobStore);
-        good.keySet().removeAll(condemned);
+        good.keySet().removeIf(condemned);
         blobStore.list(BlockReader.DAMAGED).forEach(file -> good.remove(BlockReader.damagedPack(file.name())));
         return good;
+    }
+
+    private Predicate<String> condemned() {
+        Collection<UnreferencedPacks> all =
+                UnreferencedPacks.all(blobStore, documents).values();
+        return file ->
+                all.stream().anyMatch(each -> each.isUnknown() || each.packs().contains(file));
     }
 
     /** Indexes the chunks of one run. A corrupt run is skipped, so that it does not prevent a new one. */

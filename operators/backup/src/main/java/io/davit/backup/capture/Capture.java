@@ -105,7 +105,7 @@ public final class Capture {
                                     data.copy(source.command(), warnings);
                                 }
                             }));
-            volumes.finishSnapshots();
+            volumes.finish();
             Map<DataPath, String> omitted = selector.omitted();
             omitted.forEach((path, reason) -> warnings.accept(
                     "the data of PVC %s/%s is not backed up: %s".formatted(path.namespace(), path.name(), reason)));
@@ -178,6 +178,11 @@ public final class Capture {
         for (JsonNode snapshot : facts.path(SNAPSHOTS)) {
             CsiSnapshotter.release(api, snapshot.asString(), home);
         }
+    }
+
+    public static boolean hasVolumes(Backup backup) {
+        return sources(backup.getSpec()).stream()
+                .anyMatch(source -> source.volume() != null || source.volumes() != null);
     }
 
     /** Returns all sources, including the {@code source} shorthand. */

@@ -1,10 +1,7 @@
 package io.davit.backup.capture;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.DataPath;
-import io.davit.backup.content.ObjectJson;
-import io.davit.backup.content.VolumeArchive;
 import io.davit.backup.progress.TransferMeter;
 import io.davit.copies.BackupException;
 import io.davit.copies.Disruptions;
@@ -13,11 +10,9 @@ import io.davit.copies.command.DataMover;
 import io.davit.copies.command.ExecPods;
 import io.davit.copies.command.HelperPod;
 import io.davit.copies.command.HelperPodSpecs;
-import io.davit.copies.command.LiveDatabases;
 import io.davit.copies.command.PodContainer;
 import io.davit.copies.command.PodUser;
 import io.davit.copies.command.RunningCommand;
-import io.davit.copies.command.Tar;
 import io.davit.copies.command.VolumeFiles;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Command;
@@ -28,19 +23,14 @@ import io.davit.repository.run.RunWriter;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PushbackInputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the files of volumes and the output of commands to one run. */
+/** Writes the files of volumes and the output of commands to one run. Thread-safe. */
 final class DataCapture {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -53,9 +43,8 @@ final class DataCapture {
     private final RunWriter run;
     private final TransferMeter meter;
     private final ExecPods pods;
-    private long streamsLeft;
-    private boolean writing;
-    private @Nullable DataPath lastStream;
+    private final DataEntries entries;
+    private final DataProgress progress;
 
     DataCapture(
             KubernetesClient client,
@@ -73,6 +62,8 @@ final class DataCapture {
                 .orElse(List.of());
         this.run = run;
         this.meter = meter;
+        this.entries = new DataEntries(run);
+        this.progress = new DataProgress(meter);
         this.pods = new ExecPods(
                 client, runId().toString(), new ExecPods.Requester("BackupRun", home, runId().name()), mover);
     }
@@ -87,16 +78,20 @@ final class DataCapture {
 
     /** Sets the number of volumes and commands that will be copied. */
     void expectStreams(long count) {
-        streamsLeft = count;
+        progress.expectTransfers(count);
     }
 
     /** Returns whether a failure has left an incomplete entry in the run, which then must not be committed. */
-    boolean isIncomplete() {
-        return writing;
+    boolean isIncomplete(DataPath path) {
+        return entries.isIncomplete(path);
+    }
+
+    int parallelism() {
+        return mover.parallelism();
     }
 
     void copy(Command command, Consumer<String> warnings) {
-        streamsLeft--;
+
         String namespace = Objects.requireNonNullElse(command.namespace(), home);
         DataPath path = new DataPath(DataPath.COMMANDS, namespace, command.name());
         String image = command.image();
@@ -111,17 +106,18 @@ final class DataCapture {
                 stream(pod.container(), command.dump(), path, warnings);
             }
         }
-        describe(path, api.toTree(command));
+        entries.describe(path, api.toTree(command));
+        progress.finish(path);
     }
 
     /** Adds a volume whose data is in a snapshot. */
     void addSnapshot(SelectedVolume volume, ObjectNode snapshot) {
-        describe(volume.path(), ((ObjectNode) api.toTree(volume.settings())).set("snapshot", snapshot));
+        entries.describe(volume.path(), ((ObjectNode) api.toTree(volume.settings())).set("snapshot", snapshot));
     }
 
-    /** Copies the files of the volume itself, and returns warnings about those that were not backed up exactly. */
-    List<String> copyFiles(SelectedVolume volume) {
-        streamsLeft--;
+    /** Reads the files of the volume itself. */
+    FileCopy copyFiles(SelectedVolume volume) {
+
         DataPath path = volume.path();
         Optional<Pod> workload = pods.using(path.namespace(), path.name());
         if (workload.isPresent() && volume.claim().getSpec().getAccessModes().contains("ReadWriteOncePod")) {
@@ -129,56 +125,70 @@ final class DataCapture {
         }
         Pod wanted =
                 HelperPodSpecs.withVolume(path.namespace(), image(volume), path.name(), true, workload.orElse(null));
+        FileCopy.Mount inUse =
+                preHooks.stream().anyMatch(hook -> hook.namespaceOr(home).equals(path.namespace()))
+                        ? FileCopy.Mount.FROZEN
+                        : FileCopy.Mount.LIVE;
         return copy(
                 volume,
                 wanted,
                 workload,
-                workload.filter(pod -> !ExecPods.isOwn(pod)).isPresent(),
+                workload.filter(pod -> !ExecPods.isOwn(pod)).isPresent() ? inUse : FileCopy.Mount.UNUSED,
                 PATIENCE);
     }
 
-    /** Copies the files of a clone, and stores them as those of the original. */
-    List<String> copyFiles(SelectedVolume volume, VolumeClone clone, Duration patience) {
-        streamsLeft--;
+    /** Reads the files of a clone, to be stored as those of the original. */
+    FileCopy copyFiles(SelectedVolume volume, VolumeClone clone, Duration patience) {
+
         DataPath path = volume.path();
         Optional<Pod> workload = pods.using(path.namespace(), path.name());
-        return copy(volume, clone.dataMover(image(volume), workload.orElse(null)), workload, false, patience);
+        return copy(
+                volume,
+                clone.dataMover(image(volume), workload.orElse(null)),
+                workload,
+                FileCopy.Mount.CLONE,
+                patience);
     }
 
     private String image(SelectedVolume volume) {
         return mover.imageFor(volume.settings().image(), volume.settings().image());
     }
 
-    /**
-     * @param workload the pod that mounts the original
-     * @param live whether the files are in use
-     */
-    private List<String> copy(
-            SelectedVolume volume, Pod wanted, Optional<Pod> workload, boolean live, Duration patience) {
-        return Disruptions.retry(
-                () -> copyOnce(volume, wanted, workload, live, patience),
-                () -> !volume.path().equals(lastStream));
+    /** @param workload the pod that mounts the original */
+    private FileCopy copy(
+            SelectedVolume volume, Pod wanted, Optional<Pod> workload, FileCopy.Mount mount, Duration patience) {
+        DataPath path = volume.path();
+        FileCopy copy = new FileCopy(volume, mount, image(volume), mover, entries, bytes -> progress.add(path, bytes));
+        try {
+            return Disruptions.retry(
+                    () -> copyOnce(path, copy, wanted, workload, patience), () -> !entries.hasStream(path));
+        } catch (BackupException e) {
+            if (copy.hasBegunUpload() && Disruptions.isDisruption(e)) {
+                entries.markIncomplete(path);
+            }
+            throw e;
+        } finally {
+            progress.finish(path);
+        }
     }
 
-    private List<String> copyOnce(
-            SelectedVolume volume, Pod wanted, Optional<Pod> workload, boolean live, Duration patience) {
-        DataPath path = volume.path();
+    private FileCopy copyOnce(DataPath path, FileCopy copy, Pod wanted, Optional<Pod> workload, Duration patience) {
         PodUser user = workload.flatMap(pod -> PodUser.of(pod, path.name())).orElse(null);
         try {
             HelperPod first = pods.start(wanted, Objects.requireNonNullElse(user, PodUser.NOBODY), patience);
             try (VolumeFiles files = new VolumeFiles(client, first)) {
                 if (user != null) {
-                    return archive(files, first, volume, user, live);
+                    return read(path, copy, files, user);
                 }
                 user = files.owner().orElse(null);
                 if (files.isRoot() || user == null) {
-                    return archive(files, first, volume, files.isRoot() ? user : PodUser.NOBODY, live);
+                    return read(path, copy, files, files.isRoot() ? user : PodUser.NOBODY);
                 }
             }
             // Without root, only the files' owner is guaranteed to have read access.
             HelperPod second = pods.start(wanted, user, patience);
             try (VolumeFiles files = new VolumeFiles(client, second)) {
-                return archive(files, second, volume, user, live);
+                return read(path, copy, files, user);
             }
         } catch (IOException e) {
             throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);
@@ -199,86 +209,29 @@ final class DataCapture {
                                 + ": create a VolumeSnapshotClass for its driver, back it up with a command in that pod, or stop the pod");
     }
 
-    private List<String> archive(
-            VolumeFiles files, HelperPod pod, SelectedVolume volume, @Nullable PodUser user, boolean live)
-            throws IOException {
-        DataPath path = volume.path();
-
-        if (streamsLeft == 0 && meter.current().totalBytes() == null) {
-            size(pod).ifPresent(bytes -> meter.expect(meter.current().bytesDone() + bytes));
+    private FileCopy read(DataPath path, FileCopy copy, VolumeFiles files, @Nullable PodUser user) throws IOException {
+        if (progress.needsSize(parallelism())) {
+            files.size().ifPresent(bytes -> progress.setRemaining(path, bytes));
         }
-        Tar tar = files.tar();
-        LiveDatabases databases = live ? files.watchDatabases() : null;
-        if (databases != null
-                && preHooks.stream().noneMatch(hook -> hook.namespaceOr(home).equals(path.namespace()))) {
-            databases.server().ifPresent(file -> {
-                throw databaseInUse(path, "contains the files of a running database (%s)".formatted(file));
-            });
-        }
-        List<String> warnings = new ArrayList<>(files.archive(tar, data -> add(data, path)));
-        Optional<String> written = databases == null ? Optional.empty() : databases.written();
-        written.ifPresent(file -> warnings.add(
-                "the database file %s was written while it was copied, and may be corrupt".formatted(file)));
-        VolumeArchive archive = new VolumeArchive(tar, image(volume), user, warnings);
-        describe(path, ((ObjectNode) api.toTree(volume.settings())).set(VolumeArchive.FIELD, api.toTree(archive)));
-        if (written.isPresent()) {
-            throw databaseInUse(
-                    path, "contains a database that was written while it was copied (%s)".formatted(written.get()));
-        }
-        return archive.warnings().stream().map(warning -> path + ": " + warning).toList();
-    }
-
-    /** Returns the approximate size of the files; empty if the image has no {@code du}, or it takes too long. */
-    private OptionalLong size(HelperPod pod) throws IOException {
-        List<String> command =
-                List.of("sh", "-c", "timeout 10 du -sk %s 2> /dev/null; true".formatted(HelperPodSpecs.FILES));
-        try (RunningCommand running = RunningCommand.start(client, pod.container(), command, false)) {
-            String size = new String(running.output().readNBytes(64), StandardCharsets.UTF_8).split("\\s", -1)[0];
-            return size.matches("[0-9]{1,15}") ? OptionalLong.of(Long.parseLong(size) * 1024) : OptionalLong.empty();
-        }
-    }
-
-    private static BackupException databaseInUse(DataPath path, String problem) {
-        return new BackupException(
-                "DatabaseInUse",
-                "PVC %s/%s %s: back it up with a dump command or from a snapshot, or freeze it with a pre hook"
-                        .formatted(path.namespace(), path.name(), problem));
+        copy.read(files, user);
+        return copy;
     }
 
     private void stream(PodContainer place, List<String> command, DataPath path, Consumer<String> warnings) {
         try {
             if (AcknowledgedCommand.isSupported(client, place)) {
                 try (AcknowledgedCommand running = AcknowledgedCommand.start(client, place, command)) {
-                    add(running.output(), path);
+                    entries.addStream(path, meter.counting(running.output()));
                 }
             } else {
                 warnings.accept("%s: %s has no sh, so the output may be truncated; use an image with a shell"
                         .formatted(path, place));
                 try (RunningCommand running = RunningCommand.start(client, place, command, false)) {
-                    add(running.output(), path);
+                    entries.addStream(path, meter.counting(running.output()));
                 }
             }
         } catch (IOException e) {
             throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);
         }
-    }
-
-    private void add(InputStream data, DataPath path) throws IOException {
-        PushbackInputStream output = new PushbackInputStream(data);
-        int first = output.read();
-        if (first < 0) {
-            throw new BackupException(
-                    "Empty", path + ": the command produced no output, and empty backups are rejected");
-        }
-        output.unread(first);
-        lastStream = path;
-        writing = true;
-        run.add(path.data(), meter.counting(output));
-    }
-
-    private void describe(DataPath path, JsonNode how) {
-        writing = true;
-        run.add(path.description(), ObjectJson.write(how));
-        writing = false;
     }
 }

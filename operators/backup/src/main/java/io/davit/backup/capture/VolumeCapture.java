@@ -6,21 +6,26 @@ import io.davit.backup.content.RunWarnings;
 import io.davit.copies.AccessChecker;
 import io.davit.copies.BackupException;
 import io.davit.copies.FailureCause;
+import io.davit.copies.command.ExecPods;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Source;
 import io.davit.crds.backup.Backup.VolumeMethod;
 import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.operator.client.ClusterClient;
+import io.davit.repository.transfer.Parallel;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +42,7 @@ final class VolumeCapture implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeCapture.class);
     private static final int MAX_MISSING = 100;
+    private static final int QUOTA_TRIES = 20;
 
     /** A volume that has been neither backed up nor given up. */
     private static final class Task {
@@ -46,6 +52,12 @@ final class VolumeCapture implements AutoCloseable {
 
         @Nullable
         PendingSnapshot snapshot;
+
+        @Nullable
+        VolumeClone clone;
+
+        @Nullable
+        FileCopy files;
 
         Task(SelectedVolume volume) {
             this.volume = volume;
@@ -58,11 +70,11 @@ final class VolumeCapture implements AutoCloseable {
     private final DataCapture data;
     private final ObjectNode facts;
     private final Consumer<String> progress;
-    private final List<Task> tasks = new ArrayList<>();
+    private final List<Task> tasks = new CopyOnWriteArrayList<>();
     private final Set<String> permitted = new HashSet<>();
     private @Nullable Set<String> classesWithUnclaimedVolumes;
     private final Backup.Snapshots snapshots;
-    private final List<DataPath> copied = new ArrayList<>();
+    private final List<DataPath> copied = new CopyOnWriteArrayList<>();
     private final List<DataPath> failed = new ArrayList<>();
 
     /**
@@ -160,33 +172,43 @@ final class VolumeCapture implements AutoCloseable {
             progress.accept("taking a snapshot of " + task.volume);
             Objects.requireNonNull(task.snapshot).awaitTaken();
         });
-        attempt(own.stream().filter(task -> task.method == VolumeMethod.Files).toList(), task -> {
-            progress.accept("backing up volume " + task.volume.path().name());
-            data.copyFiles(task.volume).forEach(this::warn);
+        attemptInParallel(
+                own.stream().filter(task -> task.method == VolumeMethod.Files).toList(), task -> {
+                    progress.accept("backing up volume " + task.volume.path().name());
+                    task.files = data.copyFiles(task.volume);
+                });
+    }
+
+    /** Retains the snapshots or copies their files, and adds all volumes to the run. */
+    void finish() {
+        attemptInParallel(tasks, task -> {
+            if (task.snapshot != null) {
+                finishSnapshot(task, task.snapshot);
+            }
+            if (task.files != null) {
+                task.files.finish(api).forEach(this::warn);
+            }
             copied.add(task.volume.path());
             end(task);
         });
     }
 
-    /** Retains the snapshots or copies their files, with one clone at a time. */
-    void finishSnapshots() {
-        attempt(tasks, task -> {
-            PendingSnapshot snapshot = Objects.requireNonNull(task.snapshot);
-            progress.accept("waiting for the snapshot of " + task.volume);
-            if (task.method == VolumeMethod.Snapshot) {
-                var record = snapshot.retain();
+    private void finishSnapshot(Task task, PendingSnapshot snapshot) {
+        progress.accept("waiting for the snapshot of " + task.volume);
+        if (task.method == VolumeMethod.Snapshot) {
+            var record = snapshot.retain();
+            synchronized (this) {
                 facts.withArrayProperty(Capture.SNAPSHOTS)
                         .add(record.path("content").asText());
-                data.addSnapshot(task.volume, record);
-            } else {
-                VolumeClone clone = new VolumeClone(api, task.volume, snapshot);
-                progress.accept("backing up a clone of " + task.volume);
-                data.copyFiles(task.volume, clone, Duration.ofSeconds(snapshots.cloneTimeoutSeconds()))
-                        .forEach(this::warn);
             }
-            copied.add(task.volume.path());
-            end(task);
-        });
+            data.addSnapshot(task.volume, record);
+        } else {
+            if (task.clone == null) {
+                task.clone = new VolumeClone(api, task.volume, snapshot);
+            }
+            progress.accept("backing up a clone of " + task.volume);
+            task.files = data.copyFiles(task.volume, task.clone, Duration.ofSeconds(snapshots.cloneTimeoutSeconds()));
+        }
     }
 
     List<DataPath> copied() {
@@ -198,13 +220,70 @@ final class VolumeCapture implements AutoCloseable {
     }
 
     /** Makes the run partial. */
-    void addMissing(DataPath volume, String cause) {
+    synchronized void addMissing(DataPath volume, String cause) {
         failed.add(volume);
         MissingResources.record(
                 facts,
                 failed.size() <= MAX_MISSING
                         ? new MissingResource(volume.toString(), cause)
                         : new MissingResource("volumes/*", "more volumes failed than can be listed"));
+    }
+
+    /** A quota or a node may have capacity for only one data mover or clone, so volumes that found none are repeated one by one. */
+    private void attemptInParallel(List<Task> candidates, Consumer<Task> step) {
+        List<Task> all = List.copyOf(candidates);
+        if (data.parallelism() == 1 || all.size() == 1) {
+            attempt(all, step);
+            return;
+        }
+        List<Task> deferred = new CopyOnWriteArrayList<>();
+        Parallel.forEach(
+                data.parallelism(),
+                all,
+                task -> attempt(List.of(task), _ -> {
+                    if (!tryStep(task, step, VolumeCapture::lacksCapacity)) {
+                        deferred.add(task);
+                    }
+                }));
+
+        // Existing clones come first, because they hold the quota that the others need.
+        deferred.sort(Comparator.comparing(task -> task.clone == null));
+        Set<String> full = new HashSet<>();
+        attempt(deferred, task -> {
+            String namespace = task.volume.path().namespace();
+            // The quota controller takes a moment to notice a deletion.
+            for (int tries = 0; tries < QUOTA_TRIES && !full.contains(namespace); tries++) {
+                if (tryStep(task, step, VolumeCapture::exceedsQuota)) {
+                    return;
+                }
+                ExecPods.pause();
+            }
+            full.add(namespace);
+            step.accept(task);
+        });
+    }
+
+    /** Returns false if the step has failed in the expected way. */
+    private static boolean tryStep(Task task, Consumer<Task> step, Predicate<FailureCause> expected) {
+        try {
+            step.accept(task);
+            return true;
+        } catch (BackupException | KubernetesClientException e) {
+            if (!expected.test(FailureCause.of(e))) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private static boolean lacksCapacity(FailureCause cause) {
+        return exceedsQuota(cause)
+                || (cause.reason().equals("PodNotStarted") && !cause.message().contains("Image"));
+    }
+
+    private static boolean exceedsQuota(FailureCause cause) {
+        return Set.of("PodRejected", "Forbidden").contains(cause.reason())
+                && cause.message().contains("exceeded quota");
     }
 
     private void attempt(List<Task> candidates, Consumer<Task> step) {
@@ -229,11 +308,11 @@ final class VolumeCapture implements AutoCloseable {
                 : cause.reason().equals("NotAllowed") && volume.namespaceNamed();
         return retry
                 || !volume.isDiscovered()
-                || data.isIncomplete()
+                || data.isIncomplete(volume.path())
                 || Thread.currentThread().isInterrupted();
     }
 
-    private void warn(String warning) {
+    private synchronized void warn(String warning) {
         RunWarnings.record(facts, warning);
     }
 

@@ -113,7 +113,8 @@ final class VolumeSelector {
                             path.name(),
                             volumes.image(),
                             Objects.requireNonNullElse(volumes.method(), VolumeMethod.SnapshotCopy),
-                            volumes.cloneStorageClassName());
+                            volumes.cloneStorageClassName(),
+                            volumes.excludedPaths());
                     Optional<String> exclusion = exclusion(claim, volumes);
                     Optional<String> reason = exclusion.or(() -> obstacle(claim, source));
                     if (reason.isEmpty()) {

@@ -1,5 +1,7 @@
 package io.davit.backup.content;
 
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.run.Run;
 import java.util.Optional;
 
 /**
@@ -15,6 +17,7 @@ public record DataPath(String kind, String namespace, String name) {
 
     private static final String DESCRIPTION = "how.json";
     private static final String CONTENT = "data";
+    private static final String TREE = "tree";
 
     /** Parses the path of a descriptor; empty for any other path. */
     public static Optional<DataPath> parse(String path) {
@@ -37,6 +40,29 @@ public record DataPath(String kind, String namespace, String name) {
     /** Returns the path of the data: a tar archive of a volume, or the output of a command. */
     public String data() {
         return this + "/" + CONTENT;
+    }
+
+    /** Returns the path that holds the ID of a volume's root tree instead, if its files are in a restic repository. */
+    public String tree() {
+        return this + "/" + TREE;
+    }
+
+    /** Parses the path of a {@linkplain #tree tree}; empty for any other path. */
+    public static Optional<DataPath> parseTree(String path) {
+        return path.endsWith("/" + TREE)
+                ? parse(path.substring(0, path.length() - TREE.length()) + DESCRIPTION)
+                : Optional.empty();
+    }
+
+    /** Returns the restic snapshot of this volume, if the run has one. */
+    public Optional<StoredVolume> storedIn(Run run) {
+        return run.volumes().stream()
+                .filter(volume -> kind.equals(VOLUMES) && volume.name().equals(qualifiedName()))
+                .findFirst();
+    }
+
+    public String qualifiedName() {
+        return namespace + "/" + name;
     }
 
     @Override

@@ -89,6 +89,7 @@ public final class RunDiff {
     private static Optional<String> name(String path) {
         return ObjectPath.parse(path)
                 .map(ObjectPath::toString)
+                .or(() -> DataPath.parseTree(path).map(DataPath::data))
                 .or(() -> DataPath.parse(path).isPresent() ? Optional.empty() : Optional.of(path));
     }
 }

@@ -1,10 +1,13 @@
 package io.davit.backup.inspection;
 
+import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.copies.BackupException;
+import io.davit.copies.command.FileProblems;
 import io.davit.operator.client.KubernetesClients;
 import io.davit.repository.index.Entry;
+import io.davit.repository.restic.VolumeReader;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,7 +28,7 @@ public final class RunExporter {
 
     /**
      * Writes objects as files such as {@code namespaces/shop/deployments.apps/web.yaml}, without server-populated
-     * metadata, and application data unchanged.
+     * metadata, volumes as tar archives, and the output of commands unchanged.
      *
      * @param directory the directory to create, which must not exist
      * @return the number of files
@@ -38,16 +42,24 @@ public final class RunExporter {
         }
         KubernetesSerialization yaml = KubernetesClients.serialization();
         long written = 0;
+        FileProblems damaged = FileProblems.errors();
         try (Stream<Entry> entries = run.entries()) {
             for (Iterator<Entry> each = entries.iterator(); each.hasNext(); written++) {
                 Entry entry = each.next();
                 Optional<ObjectPath> object = ObjectPath.parse(entry.path());
-                Path file = inside(directory, object.map(ObjectPath::file).orElse(entry.path()));
+                Optional<DataPath> volume = DataPath.parseTree(entry.path());
+                Path file = inside(
+                        directory,
+                        object.map(ObjectPath::file)
+                                .or(() -> volume.map(DataPath::data))
+                                .orElse(entry.path()));
                 Files.createDirectories(file.getParent());
                 if (object.isPresent()) {
                     Files.writeString(
                             file,
                             yaml.asYaml(ObjectJson.withoutBookkeeping(ObjectJson.read(entry.path(), run.read(entry)))));
+                } else if (volume.isPresent()) {
+                    writeVolume(run, volume.get(), file, damaged);
                 } else {
                     try (InputStream content = run.open(entry)) {
                         Files.copy(content, file);
@@ -55,7 +67,23 @@ public final class RunExporter {
                 }
             }
         }
+        try {
+            damaged.requireNone();
+        } catch (IOException e) {
+            throw new BackupException("Damaged", "the exported archives have " + e.getMessage(), e);
+        }
         return written;
+    }
+
+    private static void writeVolume(RunReader run, DataPath path, Path file, FileProblems damaged) throws IOException {
+        try (VolumeReader volume = run.open(path.storedIn(run.run()).orElseThrow());
+                InputStream archive = volume.openTar(
+                        List.of(),
+                        true,
+                        (name, cause) -> damaged.add(
+                                FileProblems.NOT_RESTORED, path + "/" + name, String.valueOf(cause.getMessage())))) {
+            Files.copy(archive, file);
+        }
     }
 
     /** Resolves a path and prevents traversal, because users choose the names of application data. */

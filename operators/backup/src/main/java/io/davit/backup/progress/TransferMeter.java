@@ -1,8 +1,6 @@
 package io.davit.backup.progress;
 
 import io.davit.crds.backup.Transfer;
-import java.io.FilterInputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,25 +54,7 @@ public final class TransferMeter {
 
     /** Returns a stream that counts the bytes read from it. */
     public InputStream counting(InputStream data) {
-        return new FilterInputStream(data) {
-            @Override
-            public int read() throws IOException {
-                int next = in.read();
-                if (next >= 0) {
-                    add(1);
-                }
-                return next;
-            }
-
-            @Override
-            public int read(byte[] into, int offset, int length) throws IOException {
-                int count = in.read(into, offset, length);
-                if (count > 0) {
-                    add(count);
-                }
-                return count;
-            }
-        };
+        return new TransferPosition(this::add).counting(data);
     }
 
     /** Returns the progress so far. It has no estimate in the first two seconds, or once the total is exceeded. */

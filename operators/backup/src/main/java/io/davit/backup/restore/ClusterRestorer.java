@@ -120,7 +120,7 @@ public final class ClusterRestorer {
                 restore.getMetadata().getUid(), () -> UUID.randomUUID().toString());
         RestoreTransfer transfer = dryRun
                 ? RestoreTransfer.none(CLOCK)
-                : RestoreTransfer.of(planned, paths, data, CLOCK, restoreProgress::transferred);
+                : RestoreTransfer.of(planned, paths, data, run.run(), CLOCK, restoreProgress::transferred);
         ExecPods pods = pods(restore, uid);
         DataMoverPlacement placement = new DataMoverPlacement(
                 api,

@@ -20,6 +20,7 @@ import io.davit.copies.command.HelperPod;
 import io.davit.copies.command.HelperPodSpecs;
 import io.davit.copies.command.PodContainer;
 import io.davit.copies.command.PodUser;
+import io.davit.copies.command.ResticTransfer;
 import io.davit.copies.command.RunningCommand;
 import io.davit.copies.command.Tar;
 import io.davit.copies.command.VolumeFiles;
@@ -28,6 +29,7 @@ import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
+import io.davit.repository.restic.StoredVolume;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -36,7 +38,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,6 +82,8 @@ final class DataRestorer {
 
     /** The first failure in each target namespace. */
     private final Map<String, DataPath> failures = new HashMap<>();
+
+    private final Map<DataPath, FileSource> sources = new HashMap<>();
 
     DataRestorer(
             KubernetesClient client,
@@ -334,16 +337,9 @@ final class DataRestorer {
         if (!image.equals(pods.mover().image())) {
             image = migration.image(image);
         }
-        Entry data = entry(path.data());
-        boolean truncated = TruncatedArchives.isTruncated(run, data);
+        FileSource source = source(path);
         if (replace) {
-            // Detect a corrupt backup before the existing files are deleted.
-            if (truncated) {
-                throw new IOException("its archive is truncated, so the existing files were kept");
-            }
-            try (InputStream check = run.open(data)) {
-                check.transferTo(OutputStream.nullOutputStream());
-            }
+            source.requireIntact();
         }
         List<String> warnings = new ArrayList<>();
         archive.warnings().forEach(warning -> warnings.add("in the backup, " + warning));
@@ -355,7 +351,7 @@ final class DataRestorer {
                 : pods.start(wanted, archive.user(), PATIENCE);
         try (VolumeFiles files = new VolumeFiles(client, mover)) {
             Tar tar = files.tar();
-            if (archive.tar() == Tar.GNU && tar != Tar.GNU) {
+            if (source instanceof FileSource.Archive && archive.tar() == Tar.GNU && tar != Tar.GNU) {
                 throw new IOException(
                         "GNU tar wrote the archive, and image %s has another tar, which would corrupt sparse files: use Davit's data mover image"
                                 .formatted(image));
@@ -368,17 +364,24 @@ final class DataRestorer {
                 }
                 files.deleteAll();
             }
-            try (InputStream content = transfer.counting(run.open(data))) {
-                warnings.addAll(files.extract(tar, content));
-            }
-            if (truncated) {
-                throw new IOException("its archive is truncated, so files are missing");
-            }
+            warnings.addAll(source.writeTo(files, tar));
             // A controller or a user may have created a pod in the meantime.
             requireUnused(claim, PATIENCE);
         }
         markRestored(namespace, path.name(), mover.nodeName());
         return warnings;
+    }
+
+    private FileSource source(DataPath path) throws IOException {
+        Optional<StoredVolume> stored = path.storedIn(run.run());
+        if (stored.isPresent()) {
+            return sources.computeIfAbsent(
+                    path,
+                    _ -> new FileSource.Snapshot(
+                            run, stored.get(), new ResticTransfer(pods.mover()), transfer.position()));
+        }
+        Entry data = entry(path.data());
+        return new FileSource.Archive(run, data, TruncatedArchives.isTruncated(run, data), transfer.position());
     }
 
     private void markAwaitingFiles(String namespace, String claim) {

@@ -6,6 +6,8 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.copies.location.ClusterIdentity;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.restic.VolumeReader;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -97,6 +99,11 @@ final class ForeignSchedules implements RunReader {
             schedule.withObject("/metadata/annotations").put(ANNOTATION, REASON);
         }
         return ObjectJson.write(schedule);
+    }
+
+    @Override
+    public VolumeReader open(StoredVolume volume) {
+        return run.open(volume);
     }
 
     @Override

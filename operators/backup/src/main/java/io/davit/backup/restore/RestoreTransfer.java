@@ -2,8 +2,10 @@ package io.davit.backup.restore;
 
 import io.davit.backup.content.DataPath;
 import io.davit.backup.progress.TransferMeter;
+import io.davit.backup.progress.TransferPosition;
 import io.davit.crds.backup.Transfer;
 import io.davit.repository.index.Entry;
+import io.davit.repository.run.Run;
 import java.io.InputStream;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -43,6 +45,7 @@ final class RestoreTransfer {
             List<PlannedAction> planned,
             List<DataPath> paths,
             Map<String, Entry> entries,
+            Run run,
             InstantSource clock,
             Consumer<Transfer> listener) {
         RestoreTransfer transfer = new RestoreTransfer(clock, listener);
@@ -51,6 +54,7 @@ final class RestoreTransfer {
             if (entry != null) {
                 transfer.data.put(path, entry.size());
             }
+            path.storedIn(run).ifPresent(volume -> transfer.data.put(path, volume.bytes()));
         }
         if (transfer.data.isEmpty()) {
             planned.forEach(each -> transfer.objects.add(each.entry()));
@@ -64,6 +68,10 @@ final class RestoreTransfer {
         if (objects.remove(object.entry())) {
             meter.add(object.entry().size());
         }
+    }
+
+    TransferPosition position() {
+        return new TransferPosition(meter::add);
     }
 
     InputStream counting(InputStream content) {

@@ -9,6 +9,8 @@ import io.davit.copies.BackupException;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.index.Entry;
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.restic.VolumeReader;
 import io.davit.repository.run.RunReader;
 import io.davit.repository.run.Verification;
 import io.davit.repository.run.Verification.Unrestorable;
@@ -26,7 +28,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Verifies a run with a test restore, comparing each object with the backup. Application data is read in full, which
+ * Verifies a run with a test restore, comparing each object with the backup. Application data is read, which
  * checks its hashes.
  *
  * <p>Only corruption fails verification. Rejected or changed objects are listed in the result, and the rest of the run
@@ -39,13 +41,20 @@ public final class BackupVerifier {
     private static final int LISTED = 100;
 
     private final Clock clock;
+    private final boolean readReused;
 
     public BackupVerifier() {
         this(Clock.systemUTC());
     }
 
     public BackupVerifier(Clock clock) {
+        this(clock, true);
+    }
+
+    /** @param readReused false to check only that volume data exists if an earlier verification has read it */
+    public BackupVerifier(Clock clock, boolean readReused) {
         this.clock = clock;
+        this.readReused = readReused;
     }
 
     /**
@@ -71,6 +80,11 @@ public final class BackupVerifier {
         Set<String> extensions = new HashSet<>();
         for (JsonNode extension : run.run().facts().path("extensions")) {
             extensions.add(extension.asString());
+        }
+        for (StoredVolume stored : run.run().volumes()) {
+            try (VolumeReader volume = run.open(stored)) {
+                volume.verify(readReused);
+            }
         }
         long read = readOthers(run, extensions);
         long objects = run.run().entries() - read;

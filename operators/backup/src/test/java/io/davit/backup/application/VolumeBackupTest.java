@@ -48,6 +48,8 @@ class VolumeBackupTest {
     static void location(DynamicPropertyRegistry properties) {
         properties.add("davit.backup.directory", () -> folder.resolve("backups"));
         properties.add("davit.backup.key-file", () -> folder.resolve("key"));
+        // Simulated containers have no restic, but volumes are then copied in parallel.
+        properties.add("davit.backup.data-mover.server-address", () -> "127.0.0.1");
     }
 
     @BeforeEach

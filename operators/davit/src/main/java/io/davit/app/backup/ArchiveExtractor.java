@@ -1,6 +1,7 @@
 package io.davit.app.backup;
 
 import io.davit.app.cli.CommandException;
+import io.davit.repository.restic.VolumeReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,7 +55,7 @@ final class ArchiveExtractor {
     }
 
     /** Removes empty and {@code .} components, and keeps {@code ..} for the target directory to reject. */
-    private static String normalized(String path) {
+    static String normalized(String path) {
         return Stream.of(path.split("/"))
                 .filter(part -> !part.isEmpty() && !part.equals("."))
                 .collect(Collectors.joining("/"));
@@ -68,7 +69,7 @@ final class ArchiveExtractor {
             while (!open.isEmpty() && (entry = next(tar)) != null) {
                 String name = normalized(entry.getName());
                 if (isSelected(name)) {
-                    missing.removeIf(path -> contains(path, name));
+                    missing.removeIf(path -> VolumeReader.contains(path, name));
                     extract(entry, name, tar);
                     if (!entry.isDirectory() && !name.isEmpty()) {
                         open.remove(name);
@@ -82,11 +83,11 @@ final class ArchiveExtractor {
         return new Result(written, skipped, List.copyOf(missing));
     }
 
-    private static TarArchiveInputStream open(Supplier<InputStream> archive) {
+    static TarArchiveInputStream open(Supplier<InputStream> archive) {
         return new TarArchiveInputStream(new BufferedInputStream(archive.get(), 1 << 16), "UTF-8");
     }
 
-    private static @Nullable TarArchiveEntry next(TarArchiveInputStream tar) throws IOException {
+    static @Nullable TarArchiveEntry next(TarArchiveInputStream tar) throws IOException {
         try {
             return tar.getNextEntry();
         } catch (IOException e) {
@@ -102,11 +103,7 @@ final class ArchiveExtractor {
     }
 
     private boolean isSelected(String name) {
-        return selected.isEmpty() || selected.stream().anyMatch(path -> contains(path, name));
-    }
-
-    private static boolean contains(String path, String name) {
-        return path.isEmpty() || name.equals(path) || name.startsWith(path + "/");
+        return selected.isEmpty() || selected.stream().anyMatch(path -> VolumeReader.contains(path, name));
     }
 
     private void extract(TarArchiveEntry entry, String name, InputStream content) throws IOException {
@@ -151,6 +148,15 @@ final class ArchiveExtractor {
         detachedLinks.values().stream().flatMap(List::stream).forEach(name -> skip(name, TargetDirectory.NOT_A_FILE));
     }
 
+    /** Deletes an extracted file whose content was corrupt, and returns whether there was one. */
+    boolean discard(String name) throws IOException {
+        try {
+            return target.deleteFile(name);
+        } catch (TargetDirectory.Rejected | InvalidPathException neverWritten) {
+            return false;
+        }
+    }
+
     private interface Action {
         void run() throws IOException;
     }
@@ -181,7 +187,7 @@ final class ArchiveExtractor {
     }
 
     /** An application chooses its file names, which must not control the terminal. */
-    private static String printable(String text) {
+    static String printable(String text) {
         return text.replaceAll("\\p{Cc}", "?");
     }
 }

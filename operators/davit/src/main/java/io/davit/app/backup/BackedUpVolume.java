@@ -6,22 +6,35 @@ import io.davit.backup.content.TruncatedArchives;
 import io.davit.backup.content.VolumeArchive;
 import io.davit.model.json.Json;
 import io.davit.repository.index.Entry;
+import io.davit.repository.restic.VolumeReader;
+import io.davit.repository.restic.format.FormatException;
 import io.davit.repository.run.RunReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The tar archive of a volume in a run. */
-final class BackedUpVolume {
+/** The files of a volume in a run, which are a restic snapshot or a tar archive. */
+final class BackedUpVolume implements AutoCloseable {
+
+    record ListedFile(String path, boolean directory, int mode, long uid, long gid, long size, Instant modified) {}
 
     private final RunReader run;
     private final Entry description;
     private final Entry archive;
+    private final @Nullable VolumeReader snapshot;
+    private final Map<String, String> damaged = new LinkedHashMap<>();
 
     /**
      * @param name {@code NAMESPACE/PVC}
@@ -38,7 +51,7 @@ final class BackedUpVolume {
                 .flatMap(path -> DataPath.parse(path).stream())
                 .toList();
         DataPath volume = volumes.stream()
-                .filter(each -> name(each).equals(name))
+                .filter(each -> each.qualifiedName().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new CommandException("run %s has no volume %s; it has %s"
                         .formatted(
@@ -47,10 +60,10 @@ final class BackedUpVolume {
                                 volumes.isEmpty()
                                         ? "none"
                                         : volumes.stream()
-                                                .map(BackedUpVolume::name)
+                                                .map(DataPath::qualifiedName)
                                                 .collect(Collectors.joining(", ")))));
         Entry how = entries.get(volume.description());
-        Entry data = entries.get(volume.data());
+        Entry data = entries.getOrDefault(volume.data(), entries.get(volume.tree()));
         if (how == null || data == null) {
             throw new CommandException(
                     "volume %s was backed up as a VolumeSnapshot, so the location does not have its files: restore it into a cluster"
@@ -59,18 +72,78 @@ final class BackedUpVolume {
         this.run = run;
         this.description = how;
         this.archive = data;
+        this.snapshot = volume.storedIn(run.run()).map(run::open).orElse(null);
     }
 
-    private static String name(DataPath volume) {
-        return volume.namespace() + "/" + volume.name();
+    /** Returns the names of the volumes whose files the run has; at least one. */
+    static List<String> withFiles(RunReader run) {
+        try (Stream<Entry> entries = run.entries()) {
+            Set<String> paths = entries.map(Entry::path)
+                    .filter(path -> path.startsWith(DataPath.VOLUMES + "/"))
+                    .collect(Collectors.toSet());
+            List<String> names = paths.stream()
+                    .flatMap(path -> DataPath.parse(path).stream())
+                    .filter(volume -> paths.contains(volume.data()) || paths.contains(volume.tree()))
+                    .map(DataPath::qualifiedName)
+                    .sorted()
+                    .toList();
+            if (names.isEmpty()) {
+                throw new CommandException("run %s has no files of volumes"
+                        .formatted(run.run().id().name()));
+            }
+            return names;
+        }
     }
 
     long size() {
-        return archive.size();
+        return snapshot == null ? archive.size() : snapshot.bytes();
     }
 
-    InputStream open() {
-        return run.open(archive);
+    /** Opens a tar archive that has at least these normalized paths, or all if there are none. */
+    InputStream open(List<String> paths) {
+        return snapshot == null ? run.open(archive) : snapshot.openTar(paths, false, this::onDamage);
+    }
+
+    /** Visits the entries of that archive. */
+    void list(List<String> paths, Consumer<ListedFile> files) throws IOException {
+        if (snapshot != null) {
+            snapshot.list(
+                    paths,
+                    file -> files.accept(new ListedFile(
+                            file.path(),
+                            file.isDirectory(),
+                            file.mode(),
+                            file.uid(),
+                            file.gid(),
+                            file.size(),
+                            file.modified())),
+                    this::onDamage);
+            return;
+        }
+        try (TarArchiveInputStream tar = ArchiveExtractor.open(() -> open(paths))) {
+            for (TarArchiveEntry file; (file = ArchiveExtractor.next(tar)) != null; ) {
+                files.accept(new ListedFile(
+                        ArchiveExtractor.normalized(file.getName()),
+                        file.isDirectory(),
+                        file.getMode() & 07777,
+                        file.getLongUserId(),
+                        file.getLongGroupId(),
+                        file.getRealSize(),
+                        file.getLastModifiedTime().toInstant()));
+            }
+        }
+        if (isTruncated()) {
+            damaged.put("", "its archive is truncated, so files may be missing");
+        }
+    }
+
+    private void onDamage(String path, FormatException cause) {
+        damaged.put(path, String.valueOf(cause.getMessage()));
+    }
+
+    /** Returns the paths that could not be read so far, with the causes. */
+    Map<String, String> damaged() {
+        return damaged;
     }
 
     boolean isTruncated() throws IOException {
@@ -85,5 +158,12 @@ final class BackedUpVolume {
                 .valueStream()
                 .map(JsonNode::asString)
                 .toList();
+    }
+
+    @Override
+    public void close() {
+        if (snapshot != null) {
+            snapshot.close();
+        }
     }
 }

@@ -14,11 +14,13 @@ import picocli.CommandLine.Spec;
             BackupNowCommand.class,
             BackupListCommand.class,
             BackupDescribeCommand.class,
+            BackupFilesCommand.class,
             BackupDiffCommand.class,
             BackupVerifyCommand.class,
             BackupRestoreCommand.class,
             BackupDeleteCommand.class,
-            BackupRotateKeyCommand.class
+            BackupRotateKeyCommand.class,
+            BackupResticPasswordCommand.class
         },
         synopsisSubcommandLabel = "COMMAND")
 public final class BackupCommand implements Runnable {
@@ -30,6 +32,6 @@ public final class BackupCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "missing subcommand: now, list, describe, diff, verify, restore, delete or rotate-key");
+                "missing subcommand: now, list, describe, files, diff, verify, restore, delete, rotate-key or restic-password");
     }
 }

@@ -51,6 +51,13 @@ final class BackupDescribeCommand implements Runnable {
                 out.println("Warnings:");
                 RunReporter.warningLines(warnings, RunWarnings.count(found)).forEach(line -> out.println("  " + line));
             }
+            if (!found.volumes().isEmpty()) {
+                out.println("Volumes:");
+                found.volumes()
+                        .forEach(volume -> out.printf(
+                                "  %s: %s, restic snapshot %.8s in %s%n",
+                                volume.name(), TextTable.size(volume.bytes()), volume.snapshot(), volume.repository()));
+            }
             out.println("Contents:");
             try (RunReader reader = repository.read(found.id())) {
                 RunSummary.of(reader).forEach((what, count) -> out.printf("  %-50s %,9d%n", what, count));

@@ -153,7 +153,9 @@ final class BackupRestoreCommand implements Callable<Integer> {
                     return restore(found, reader, patches, out);
                 }
                 if (volume != null) {
-                    return extract(new BackedUpVolume(reader, volume), files, out);
+                    try (BackedUpVolume source = new BackedUpVolume(reader, volume)) {
+                        return extract(source, files, out);
+                    }
                 }
                 out.printf("Wrote %,d files into %s%n", RunExporter.write(selected, files), files);
                 if (found.isPartial()) {
@@ -196,23 +198,33 @@ final class BackupRestoreCommand implements Callable<Integer> {
 
     private int extract(BackedUpVolume source, Path directory, PrintWriter out) throws IOException {
         ArchiveExtractor.Result result;
+        long discarded = 0;
         try (ProgressBar bar = new ProgressBar(spec.commandLine().getErr())) {
-            result = new ArchiveExtractor(directory, paths, skipped -> {
-                        bar.clear();
-                        out.println("Skipped " + skipped);
-                        out.flush();
-                    })
-                    .extract(() -> {
-                        TransferMeter meter = new TransferMeter(InstantSource.system(), each -> show(bar, each));
-                        meter.expect(source.size());
-                        return meter.counting(source.open());
-                    });
+            ArchiveExtractor extractor = new ArchiveExtractor(directory, paths, skipped -> {
+                bar.clear();
+                out.println("Skipped " + skipped);
+                out.flush();
+            });
+            try {
+                result = extractor.extract(() -> {
+                    TransferMeter meter = new TransferMeter(InstantSource.system(), each -> show(bar, each));
+                    meter.expect(source.size());
+                    return meter.counting(source.open(
+                            paths.stream().map(ArchiveExtractor::normalized).toList()));
+                });
+            } finally {
+                bar.clear();
+                for (Map.Entry<String, String> damaged : source.damaged().entrySet()) {
+                    discarded += extractor.discard(damaged.getKey()) ? 1 : 0;
+                    out.println("Failed " + ArchiveExtractor.printable(damaged.getKey() + ": " + damaged.getValue()));
+                }
+            }
         }
         source.warnings().forEach(warning -> out.println("Warning: in the backup, " + warning));
         result.missing().forEach(path -> out.println("Failed %s: not found in volume %s".formatted(path, volume)));
         out.printf(
                 "Wrote %,d files into %s%s%n",
-                result.written(), directory, result.skipped() == 0 ? "" : ", skipped " + result.skipped());
+                result.written() - discarded, directory, result.skipped() == 0 ? "" : ", skipped " + result.skipped());
         boolean hasNamedFiles = !paths.isEmpty()
                 && paths.stream().allMatch(path -> Files.isRegularFile(Path.of(directory.toString(), path)));
         if (!hasNamedFiles && source.isTruncated()) {
@@ -220,7 +232,9 @@ final class BackupRestoreCommand implements Callable<Integer> {
             return ExitCode.SOFTWARE;
         }
         boolean onlySkipped = result.written() == 0 && result.skipped() > 0;
-        return result.missing().isEmpty() && !onlySkipped ? ExitCode.OK : ExitCode.SOFTWARE;
+        return result.missing().isEmpty() && source.damaged().isEmpty() && !onlySkipped
+                ? ExitCode.OK
+                : ExitCode.SOFTWARE;
     }
 
     private int restore(Run found, RunReader reader, List<RestorePatch> patches, PrintWriter out) {

@@ -4,6 +4,8 @@ import io.davit.app.cli.CommandException;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectPath;
 import io.davit.repository.index.Entry;
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.restic.VolumeReader;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunReader;
 import java.io.InputStream;
@@ -99,6 +101,11 @@ record SelectedEntries(RunReader all, List<String> namespaces, List<String> obje
     @Override
     public byte[] read(Entry entry) {
         return all.read(entry);
+    }
+
+    @Override
+    public VolumeReader open(StoredVolume volume) {
+        return all.open(volume);
     }
 
     @Override

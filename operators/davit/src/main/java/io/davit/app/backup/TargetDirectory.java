@@ -124,6 +124,11 @@ final class TargetDirectory {
         Files.createLink(unused(name), file);
     }
 
+    boolean deleteFile(String name) throws IOException {
+        Path file = resolve(name);
+        return Files.isRegularFile(file, NOFOLLOW_LINKS) && Files.deleteIfExists(file);
+    }
+
     private Path unused(String name) throws IOException {
         Path path = resolve(name);
         if (Files.exists(path, NOFOLLOW_LINKS)) {

@@ -36,6 +36,9 @@ class ReleasedVolumeBackupTest {
     void verifiesAndRestoresEachRun(String run, String note, boolean hasRemovedFile) throws IOException {
         assertThat(backup("verify", "shop/nightly", run)).contains(run + " passed verification");
 
+        assertThat(backup("files", "shop/nightly", run, "--path", "photos"))
+                .contains("photos/logo")
+                .doesNotContain("note");
         Path files = restore(run);
 
         assertThat(files.resolve("note")).hasContent(note);

@@ -92,7 +92,7 @@ public final class AcknowledgedCommand implements AutoCloseable {
                 + quote(command.stream().map(AcknowledgedCommand::quote).collect(Collectors.joining(" ", "exec ", "")));
     }
 
-    private static String quote(String word) {
+    static String quote(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }
 

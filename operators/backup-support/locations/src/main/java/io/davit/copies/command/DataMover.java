@@ -1,5 +1,6 @@
 package io.davit.copies.command;
 
+import io.davit.repository.restic.ResticServer;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
@@ -15,12 +16,16 @@ import org.jspecify.annotations.Nullable;
  * @param image null if Davit's data mover image is not known to be available
  * @param imagePullSecrets the names of Secrets in each pod's namespace
  * @param template the labels, annotations, placement and priority of the pods
+ * @param server what restic in the pods connects to; null if they use only the exec stream
+ * @param parallelism how many volumes one run copies at a time
  */
 public record DataMover(
         @Nullable String image,
         List<String> imagePullSecrets,
         ResourceRequirements resources,
-        HelperPodTemplate template) {
+        HelperPodTemplate template,
+        @Nullable ResticServer server,
+        int parallelism) {
 
     /** The default of the CRDs, and the image that is used if no other is configured. */
     public static final String BUSYBOX = "docker.io/library/busybox:1.37";
@@ -45,12 +50,18 @@ public record DataMover(
                                 quantities(Objects.requireNonNullElse(requests, List.of("cpu=10m", "memory=32Mi"))))
                         .withLimits(quantities(Objects.requireNonNullElse(limits, List.of("cpu=500m", "memory=256Mi"))))
                         .build(),
-                HelperPodTemplate.parse(null));
+                HelperPodTemplate.parse(null),
+                null,
+                1);
     }
 
     /** Returns a copy with a template in JSON; null for none. */
     public DataMover withTemplate(@Nullable String json) {
-        return new DataMover(image, imagePullSecrets, resources, HelperPodTemplate.parse(json));
+        return new DataMover(image, imagePullSecrets, resources, HelperPodTemplate.parse(json), server, parallelism);
+    }
+
+    public DataMover withServer(ResticServer resticServer, int volumes) {
+        return new DataMover(image, imagePullSecrets, resources, template, resticServer, volumes);
     }
 
     private static Map<String, Quantity> quantities(List<String> pairs) {

@@ -177,7 +177,8 @@ public final class ExecPods {
                         .map(PersistentVolumeClaimVolumeSource::getClaimName);
     }
 
-    static void pause() {
+    /** Waits before the next poll. */
+    public static void pause() {
         try {
             TimeUnit.MILLISECONDS.sleep(500);
         } catch (InterruptedException e) {
@@ -275,6 +276,9 @@ public final class ExecPods {
                             .withRequests(mover.resources().getRequests())
                             .build());
         } else {
+            if (mover.server() != null) {
+                HelperPodSpecs.addScratch(pod);
+            }
             pod.getSpec().getContainers().getFirst().setResources(mover.resources());
             pod.getSpec()
                     .setImagePullSecrets(Stream.concat(

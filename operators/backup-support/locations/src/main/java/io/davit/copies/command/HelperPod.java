@@ -6,14 +6,19 @@ import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A temporary pod, which is deleted on close. */
 public final class HelperPod implements AutoCloseable {
+
+    static final String OOM_KILLED = "OOMKilled";
 
     private static final int STATUS_DELAY_SECONDS = 10;
 
@@ -43,7 +48,7 @@ public final class HelperPod implements AutoCloseable {
                             TimeUnit.SECONDS);
             if (last != null && last.getStatus().getContainerStatuses().stream().anyMatch(HelperPod::isOomKilled)) {
                 throw new BackupException(
-                        "OOMKilled",
+                        OOM_KILLED,
                         container() + " ran out of memory: raise dataMover.resources.limits.memory in the chart");
             }
             return true;
@@ -55,20 +60,32 @@ public final class HelperPod implements AutoCloseable {
     private static boolean isOomKilled(ContainerStatus status) {
         return Optional.ofNullable(status.getState())
                 .map(ContainerState::getTerminated)
-                .filter(end -> "OOMKilled".equals(end.getReason()))
+                .filter(end -> OOM_KILLED.equals(end.getReason()))
                 .isPresent();
     }
 
     /** Returns the user ID that the pod runs as; empty unless it was created to run as a user other than root. */
     Optional<Long> nonRootUser() {
-        return pod.getSpec().getContainers().stream()
-                .filter(container -> container.getName().equals(HelperPodSpecs.CONTAINER))
-                .findFirst()
+        return ownContainer()
                 .map(Container::getSecurityContext)
                 .map(SecurityContext::getRunAsUser)
                 .or(() ->
                         Optional.ofNullable(pod.getSpec().getSecurityContext()).map(PodSecurityContext::getRunAsUser))
                 .filter(uid -> uid != 0);
+    }
+
+    /** Returns the resource limits after admission. */
+    Map<String, Quantity> limits() {
+        return ownContainer()
+                .map(Container::getResources)
+                .map(ResourceRequirements::getLimits)
+                .orElse(Map.of());
+    }
+
+    private Optional<Container> ownContainer() {
+        return pod.getSpec().getContainers().stream()
+                .filter(container -> container.getName().equals(HelperPodSpecs.CONTAINER))
+                .findFirst();
     }
 
     @Override

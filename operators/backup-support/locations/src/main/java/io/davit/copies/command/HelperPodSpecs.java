@@ -24,7 +24,11 @@ public final class HelperPodSpecs {
     /** The name of a helper pod's own container. Admission may add others, also in front of it. */
     static final String CONTAINER = "commands";
 
+    /** The path of an emptyDir volume for restic's cache and for the packs that it has yet to upload. */
+    static final String SCRATCH = "/scratch";
+
     private static final String VOLUME = "data";
+    private static final String SCRATCH_VOLUME = "scratch";
 
     /** The maximum lifetime of a helper pod, so that it terminates even if the operator that started it is gone. */
     private static final Duration LONGEST = Duration.ofDays(1);
@@ -75,7 +79,7 @@ public final class HelperPodSpecs {
             String namespace, String image, String claim, boolean readOnly, @Nullable Pod workload) {
         Pod pod = new PodBuilder(withImage(namespace, image, List.of()))
 
-                // A data mover does not use the pod network, so it need not wait for a service mesh.
+                // A data mover has its own TLS connection, so it need not wait for a service mesh.
                 .editMetadata()
                 .addToLabels("sidecar.istio.io/inject", "false")
                 .addToAnnotations("linkerd.io/inject", "disabled")
@@ -127,6 +131,23 @@ public final class HelperPodSpecs {
                 .ifPresent(pod.getSpec().getContainers().getFirst().getSecurityContext()::setSeLinuxOptions);
     }
 
+    static void addScratch(Pod pod) {
+        pod.setSpec(pod.getSpec()
+                .edit()
+                .addNewVolume()
+                .withName(SCRATCH_VOLUME)
+                .withNewEmptyDir()
+                .endEmptyDir()
+                .endVolume()
+                .editFirstContainer()
+                .addNewVolumeMount()
+                .withName(SCRATCH_VOLUME)
+                .withMountPath(SCRATCH)
+                .endVolumeMount()
+                .endContainer()
+                .build());
+    }
+
     /** Returns a copy that meets the restricted Pod Security Standard. */
     static Pod restricted(Pod original, PodUser user) {
         Pod pod = new PodBuilder(original).build();
@@ -144,7 +165,8 @@ public final class HelperPodSpecs {
         if (user.fsGroup() != null) {
             groups.add(user.fsGroup());
             // The kubelet changes file ownership for an fsGroup, which a backup must not cause.
-            if (container.getVolumeMounts().stream().anyMatch(mount -> !Boolean.TRUE.equals(mount.getReadOnly()))) {
+            if (container.getVolumeMounts().stream()
+                    .anyMatch(mount -> mount.getName().equals(VOLUME) && !Boolean.TRUE.equals(mount.getReadOnly()))) {
                 shared.setFsGroup(user.fsGroup());
             }
         }

@@ -1,6 +1,7 @@
 package io.davit.copies.command;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,13 +36,19 @@ public final class LiveDatabases {
 
     private final Shell shell;
     private final String timestamp;
+    private final ExcludedPaths excluded;
     private final Optional<String> server;
 
     /** @param timestamp a writable path outside the volume */
-    LiveDatabases(Shell shell, String timestamp) throws IOException {
+    LiveDatabases(Shell shell, String timestamp, ExcludedPaths excluded) throws IOException {
         this.shell = shell;
         this.timestamp = timestamp;
-        this.server = firstLine("touch %s 2> /dev/null; ls -d %s".formatted(timestamp, SERVERS));
+        this.excluded = excluded;
+        String search = excluded.patterns().isEmpty()
+                ? "ls -d " + SERVERS
+                : "find . -maxdepth 3 %s'(' -name PG_VERSION -o -name ibdata1 -o -name WiredTiger ')' -print"
+                        .formatted(excluded.prune());
+        this.server = firstLine("touch %s 2> /dev/null; %s".formatted(timestamp, search));
     }
 
     /** Returns a file that shows that the volume belongs to a database server. */
@@ -51,7 +58,17 @@ public final class LiveDatabases {
 
     /** Returns a database file that has been written since this object was created. */
     public Optional<String> written() throws IOException {
-        return firstLine("find . -type f -newer %s -exec sh -c '%s' sh {} +".formatted(timestamp, FIRST_DATABASE));
+        return firstLine("find . %s-type f -newer %s -exec sh -c '%s' sh {} +"
+                .formatted(excluded.prune(), timestamp, FIRST_DATABASE));
+    }
+
+    /** Returns a warning if any file or directory has been modified since this object was created. */
+    public List<String> changes() throws IOException {
+        FileProblems changed = FileProblems.warnings();
+        shell.run("find . %s-newer %s -print 2> /dev/null; true".formatted(excluded.prune(), timestamp))
+                .lines()
+                .forEach(file -> changed.add("or directories changed during the backup", file));
+        return changed.sentences();
     }
 
     private Optional<String> firstLine(String script) throws IOException {

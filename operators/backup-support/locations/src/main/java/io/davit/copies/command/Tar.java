@@ -3,6 +3,7 @@ package io.davit.copies.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The supported tar implementations and their command lines. */
 public enum Tar {
@@ -23,14 +24,21 @@ public enum Tar {
     }
 
     List<String> create(String directory) {
+        return create(directory, ExcludedPaths.NONE);
+    }
+
+    List<String> create(String directory, ExcludedPaths excluded) {
         // Access and change times cannot be restored, and would defeat deduplication.
         return command(
                 directory,
                 List.of(
                         "--format=posix",
                         "--sparse",
+                        "--anchored",
+                        "--no-wildcards-match-slash",
                         "--pax-option=exthdr.name=%d/PaxHeaders/%f,delete=atime,delete=ctime"),
-                List.of("-cf", "-", "."));
+                Stream.concat(excluded.options(".").stream(), Stream.of("-cf", "-", "."))
+                        .toList());
     }
 
     List<String> extract(String directory) {

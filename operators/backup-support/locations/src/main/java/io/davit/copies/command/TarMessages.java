@@ -1,6 +1,5 @@
 package io.davit.copies.command;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -15,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TarMessages implements RunningCommand.Diagnostics {
 
-    private static final int EXAMPLES = 3;
-    private static final int LONGEST_EXAMPLE = 200;
-
     private static final List<String> IRRELEVANT = List.of(
             ": socket ignored",
             "tar: Exiting with failure status due to previous errors",
@@ -30,16 +26,11 @@ final class TarMessages implements RunningCommand.Diagnostics {
             "tar: ./lost+found: Permission denied");
 
     private enum Warning {
-        REMOVED(
-                true,
-                "removed or renamed before they were read",
-                ": File removed before we read it",
-                ": No such file or directory"),
+        REMOVED(true, FileProblems.REMOVED, ": File removed before we read it", ": No such file or directory"),
         CHANGED(true, "changed while they were read", ": file changed as we read it", ": File shrank by "),
-        OWNER(false, "restored with another owner or group", ": Cannot change ownership to "),
-        MODE(false, "restored with another mode or time", ": Cannot change mode to ", ": Cannot utime: "),
-        ATTRIBUTES(
-                false, "restored without an extended attribute, ACL or capability", "' extended attribute for file '");
+        OWNER(false, FileProblems.OWNER, ": Cannot change ownership to "),
+        MODE(false, FileProblems.MODE, ": Cannot change mode to ", ": Cannot utime: "),
+        ATTRIBUTES(false, FileProblems.ATTRIBUTES, "' extended attribute for file '");
 
         private final boolean ofBackup;
         private final String description;
@@ -60,8 +51,7 @@ final class TarMessages implements RunningCommand.Diagnostics {
     }
 
     private final boolean backup;
-    private final Map<Warning, Long> counts = new EnumMap<>(Warning.class);
-    private final Map<Warning, List<String>> examples = new EnumMap<>(Warning.class);
+    private final Map<Warning, FileProblems> problems = new EnumMap<>(Warning.class);
     private boolean explained;
     private @Nullable String error;
 
@@ -100,14 +90,7 @@ final class TarMessages implements RunningCommand.Diagnostics {
                 : line.substring(0, warning.position(line))
                         .replaceFirst("^tar: (can't \\w+ ')?", "")
                         .replaceFirst("('|: Cannot \\w+)$", "");
-        String example = file.substring(0, Math.min(file.length(), LONGEST_EXAMPLE));
-        List<String> some = examples.computeIfAbsent(warning, any -> new ArrayList<>());
-        if (!some.contains(example)) {
-            counts.merge(warning, 1L, Long::sum);
-            if (some.size() < EXAMPLES) {
-                some.add(example);
-            }
-        }
+        problems.computeIfAbsent(warning, _ -> FileProblems.warnings()).add(warning.description, file);
     }
 
     @Override
@@ -122,13 +105,8 @@ final class TarMessages implements RunningCommand.Diagnostics {
 
     /** Returns one sentence for each kind of warning. */
     synchronized List<String> warnings() {
-        return counts.entrySet().stream()
-                .map(each -> "files %s (%d): %s%s"
-                        .formatted(
-                                each.getKey().description,
-                                each.getValue(),
-                                String.join(", ", examples.getOrDefault(each.getKey(), List.of())),
-                                each.getValue() > EXAMPLES ? ", …" : ""))
+        return problems.values().stream()
+                .flatMap(each -> each.sentences().stream())
                 .toList();
     }
 }

@@ -3,13 +3,19 @@ package io.davit.copies.command;
 import io.davit.copies.BackupException;
 import io.davit.copies.ConnectionLostException;
 import io.davit.copies.Disruptions;
+import io.davit.repository.restic.RepositoryView;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The files of a volume, accessed through a data mover pod. Closing this deletes the pod. */
 public final class VolumeFiles implements AutoCloseable {
@@ -61,18 +67,44 @@ public final class VolumeFiles implements AutoCloseable {
     }
 
     /** Starts to watch the volume's databases for writes. */
-    public LiveDatabases watchDatabases() throws IOException {
-        return new LiveDatabases(this::run, "/dev/shm/davit-copy-started");
+    public LiveDatabases watchDatabases(ExcludedPaths excluded) throws IOException {
+        return new LiveDatabases(this::run, "/dev/shm/davit-copy-started", excluded);
+    }
+
+    /** Returns the approximate size of the files; empty if the image has no {@code du}, or it takes too long. */
+    public OptionalLong size() throws IOException {
+        String size = run("timeout 10 du -sk . 2> /dev/null; true").split("\\s", -1)[0];
+        return size.matches("[0-9]{1,15}") ? OptionalLong.of(Long.parseLong(size) * 1024) : OptionalLong.empty();
+    }
+
+    /** {@linkplain ResticTransfer#attempt Attempts} a transfer with restic in this data mover. */
+    public Optional<Restic.Result> transfer(
+            ResticTransfer transfer, Supplier<Optional<RepositoryView>> view, ResticTransfer.Operation operation)
+            throws IOException {
+        try {
+            return transfer.attempt(
+                    new Restic(new PodShell(), "/", HelperPodSpecs.SCRATCH, pod.limits(), isRoot()), view, operation);
+        } catch (IOException e) {
+            requireAccess(
+                    String.valueOf(e.getMessage()).matches("(?s).*(permission denied|operation not permitted)"), e);
+            throw e;
+        }
     }
 
     /** Streams an archive of all files, and returns warnings about files that could not be archived exactly. */
-    public List<String> archive(Tar tar, ArchiveConsumer consumer) throws IOException {
+    public List<String> archive(Tar tar, ExcludedPaths excluded, ArchiveConsumer consumer) throws IOException {
+        if (tar != Tar.GNU && !excluded.patterns().isEmpty()) {
+            throw new BackupException(
+                    "UnsupportedImage",
+                    "excludedPaths requires restic or GNU tar, and " + pod.container()
+                            + " can use neither: set image to one with GNU tar");
+        }
         TarMessages messages = new TarMessages(true);
-        try (AcknowledgedCommand running =
-                AcknowledgedCommand.start(client, pod.container(), tar.create(HelperPodSpecs.FILES), messages)) {
+        try (AcknowledgedCommand running = AcknowledgedCommand.start(
+                client, pod.container(), tar.create(HelperPodSpecs.FILES, excluded), messages)) {
             consumer.accept(running.output());
         } catch (IOException | RuntimeException e) {
-            requireAccess(messages, e);
+            requireAccess(messages.isPermissionDenied(), e);
             requirePod(e);
             throw e;
         }
@@ -91,14 +123,19 @@ public final class VolumeFiles implements AutoCloseable {
                 RunningCommand.start(client, pod.container(), tar.extract(HelperPodSpecs.FILES), true, messages)) {
             running.feed(archive);
         } catch (IOException e) {
-            requireAccess(messages, e);
+            requireAccess(messages.isPermissionDenied(), e);
             requirePod(e);
             throw e;
         }
         if (tar == Tar.GNU) {
             run("sync -f .");
         }
-        return messages.warnings().stream()
+        return explain(messages.warnings());
+    }
+
+    /** Adds the likely cause to warnings about metadata that could not be restored. */
+    public List<String> explain(List<String> warnings) {
+        return warnings.stream()
                 .map(warning -> isRoot() ? warning : warning + " (" + withoutRoot() + ")")
                 .toList();
     }
@@ -108,8 +145,8 @@ public final class VolumeFiles implements AutoCloseable {
         run(DELETE);
     }
 
-    private void requireAccess(TarMessages messages, Exception failure) {
-        if (!isRoot() && messages.isPermissionDenied()) {
+    private void requireAccess(boolean denied, Exception failure) {
+        if (!isRoot() && denied) {
             throw new BackupException(
                     "FilesNotAccessible",
                     "%s; %s. Give that user access to the files, allow root with the baseline Pod Security Standard, or use a VolumeSnapshotClass"
@@ -152,5 +189,35 @@ public final class VolumeFiles implements AutoCloseable {
     @Override
     public void close() {
         pod.close();
+    }
+
+    private final class PodShell implements Restic.Shell {
+
+        @Override
+        public void run(String script, Consumer<String> lines) throws IOException {
+            try (AcknowledgedCommand running =
+                    AcknowledgedCommand.start(client, pod.container(), List.of("sh", "-c", script))) {
+                LineSplitter splitter = new LineSplitter(lines);
+                byte[] buffer = new byte[1 << 13];
+                for (int count; (count = running.output().read(buffer)) >= 0; ) {
+                    splitter.add(ByteBuffer.wrap(buffer, 0, count));
+                }
+                splitter.endLine();
+            } catch (IOException e) {
+                requirePod(e);
+                throw e;
+            }
+        }
+
+        @Override
+        public void write(String file, String content) throws IOException {
+            try (RunningCommand running = AcknowledgedCommand.startWithInput(
+                    client, pod.container(), List.of("sh", "-c", "umask 077; cat > " + file))) {
+                running.feed(new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)));
+            } catch (IOException e) {
+                requirePod(e);
+                throw e;
+            }
+        }
     }
 }

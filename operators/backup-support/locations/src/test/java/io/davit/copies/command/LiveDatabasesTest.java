@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ class LiveDatabasesTest {
         "app/my notes-journal, ./app/my notes",
         "pg/base/1, ./pg/base/1",
         "pg/server.log,",
+        "pg/cache,",
         "app/photo,"
     })
     void findsOnlyWritesToDatabases(String written, @Nullable String expected, @TempDir Path volume, @TempDir Path temp)
@@ -40,14 +42,16 @@ class LiveDatabasesTest {
                                 .getInputStream()
                                 .readAllBytes(),
                         StandardCharsets.UTF_8),
-                temp.resolve("started").toString());
-        assertThat(databases.server()).contains("pg/PG_VERSION");
+                temp.resolve("started").toString(),
+                new ExcludedPaths(List.of("*/cache", "*notes")));
+        assertThat(databases.server()).contains("./pg/PG_VERSION");
         assertThat(databases.written()).isEmpty();
 
         Files.writeString(volume.resolve(written), "more", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         Files.setLastModifiedTime(
                 volume.resolve(written), FileTime.from(Instant.now().plusSeconds(1)));
 
+        assertThat(databases.changes().toString().contains(written)).isEqualTo(!written.equals("pg/cache"));
         assertThat(databases.written()).isEqualTo(Optional.ofNullable(expected));
     }
 }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.FileBlobStore;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,10 +23,9 @@ class SmallFilesTest {
     void aSecondBackupStoresLittleMoreThanTheChangedFiles() throws Exception {
         Path from = Files.createDirectory(temp.resolve("from"));
         Path to = Files.createDirectory(temp.resolve("to"));
-        SampleVolume volume = SampleVolume.ofSmallFiles(1000);
-        volume.create(from);
+        write(from, 1);
         long first = transfer("backup", "first", from);
-        volume.changeOnePercent(from);
+        write(from, 100);
 
         long both = transfer("backup", "second", from);
         transfer("restore", "second", to);
@@ -33,6 +34,16 @@ class SmallFilesTest {
         Process diff = new ProcessBuilder("diff", "-rq", from.toString(), to.toString()).start();
         assertThat(diff.getInputStream()).isEmpty();
         assertThat(diff.waitFor()).isZero();
+    }
+
+    /** Writes every nth of 1,000 files. */
+    private static void write(Path directory, int nth) throws IOException {
+        Random random = new Random(nth);
+        for (int number = 0; number < 1000; number += nth) {
+            byte[] content = new byte[random.nextInt(16, 10_000)];
+            random.nextBytes(content);
+            Files.write(directory.resolve("file-" + number), content);
+        }
     }
 
     /** Returns the size of the location afterward. */

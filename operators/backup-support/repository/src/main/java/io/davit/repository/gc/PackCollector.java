@@ -7,6 +7,10 @@ import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.pack.BlockReader;
 import io.davit.repository.pack.PackId;
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.restic.VolumeGarbage;
+import io.davit.repository.restic.VolumeRepositories;
+import io.davit.repository.run.Manifest;
 import io.davit.repository.run.RunCatalog;
 import io.davit.repository.run.RunSlot;
 import io.davit.repository.run.WriterMarker;
@@ -17,9 +21,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,8 +52,13 @@ import java.util.stream.Stream;
  * <p>A writer that is inactive for too long is abandoned: the collection takes its manifest's name, so it can no longer
  * commit. Only the next collection relies on that, because the manifest may still win where files are not created
  * atomically. Clocks determine only when to abandon a writer, so a wrong clock costs at worst one uncommitted run.
+ *
+ * <p>The files of the volumes' restic repositories are treated like packs.
  */
 public final class PackCollector {
+
+    /** For how many grace periods the packs of an interrupted volume backup are kept for the next attempt. */
+    private static final int RESUMABLE_PERIODS = 3;
 
     private final BlobStore blobStore;
     private final EncryptedDocuments documents;
@@ -65,20 +77,30 @@ public final class PackCollector {
 
     private final Set<RunSlot> decided;
     private final Set<String> needed;
+    private final Queue<StoredVolume> volumes = new ConcurrentLinkedQueue<>();
+
+    /** The unreferenced files that unfinished backups have written. */
+    private final Set<String> unfinished;
 
     /**
      * @param grace how long condemned packs are kept, and how long writers may be inactive
      */
     public PackCollector(
-            BlobStore blobStore, EncryptedDocuments documents, RunCatalog catalog, Instant now, Duration grace) {
+            BlobStore blobStore,
+            EncryptedDocuments documents,
+            RunCatalog catalog,
+            VolumeRepositories repositories,
+            Instant now,
+            Duration grace) {
         this.blobStore = blobStore;
         this.documents = documents;
         this.catalog = catalog;
         this.now = now;
         this.grace = grace;
-        this.packs = blobStore.list(PackId.FOLDER).stream()
+        List<BlobInfo> ownPacks = blobStore.list(PackId.FOLDER).stream()
                 .filter(file -> PackId.isPack(file.name()))
                 .toList();
+        VolumeGarbage garbage = repositories.garbage();
         this.verifications = blobStore.list(RunSlot.VERIFICATIONS);
         this.earlier = earlier();
         this.writers = writers();
@@ -87,6 +109,17 @@ public final class PackCollector {
         giveUpSilentWriters();
         removeMarks();
         this.needed = needed(manifests);
+        Map<Long, String> atWork = writers.keySet().stream()
+                .collect(Collectors.toMap(RunSlot::writer, RunSlot::series, (first, _) -> first));
+        VolumeGarbage.Unreferenced unreferenced =
+                garbage.find(volumes, atWork, now.minus(grace.multipliedBy(RESUMABLE_PERIODS)));
+        this.packs =
+                Stream.concat(ownPacks.stream(), unreferenced.files().stream()).toList();
+        this.unfinished = new HashSet<>(unreferenced.resumable());
+        ownPacks.stream()
+                .map(BlobInfo::name)
+                .filter(pack -> atWork.containsKey(PackId.of(pack).writer()))
+                .forEach(unfinished::add);
     }
 
     public CollectionResult run() {
@@ -147,14 +180,14 @@ public final class PackCollector {
     }
 
     /**
-     * Returns the packs that a run references. A corrupt manifest is not skipped, because it may be repaired and would
+     * Returns the packs that a run references, and notes its volumes. A corrupt manifest is not skipped, because it may be repaired and would
      * then need its packs.
      */
     private Set<String> neededBy(RunSlot slot) {
         try {
-            return catalog.manifest(slot).packs().keySet().stream()
-                    .map(PackId::file)
-                    .collect(Collectors.toSet());
+            Manifest manifest = catalog.manifest(slot);
+            volumes.addAll(manifest.run().volumes());
+            return manifest.packs().keySet().stream().map(PackId::file).collect(Collectors.toSet());
         } catch (RepositoryException e) {
             if (e.reason() == Reason.Missing) {
                 return Set.of();
@@ -176,7 +209,10 @@ public final class PackCollector {
                 .forEach(condemned -> names().filter(condemned.packs()::contains)
                         .filter(Predicate.not(needed::contains))
                         .forEach(deleted::add));
-        delete(deleted);
+        deleted.stream()
+                .collect(Collectors.groupingBy(VolumeGarbage::deletionRank, TreeMap::new, Collectors.toSet()))
+                .values()
+                .forEach(this::delete);
         delete(known.keySet());
         earlier.keySet().removeAll(known.keySet());
         return deleted;
@@ -199,9 +235,9 @@ public final class PackCollector {
     }
 
     private Set<String> condemn(Set<String> deleted) {
-        Set<Long> atWork = writers.keySet().stream().map(RunSlot::writer).collect(Collectors.toSet());
+
         Set<String> condemned = names().filter(pack -> !needed.contains(pack) && !deleted.contains(pack))
-                .filter(pack -> !atWork.contains(PackId.of(pack).writer()))
+                .filter(pack -> !unfinished.contains(pack))
                 .filter(pack ->
                         earlier.values().stream().noneMatch(each -> each.packs().contains(pack)))
                 .collect(Collectors.toSet());

@@ -6,6 +6,9 @@ import io.davit.repository.index.Entry;
 import io.davit.repository.index.IndexEntry;
 import io.davit.repository.index.IndexReader;
 import io.davit.repository.index.VerifyingInputStream;
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.restic.VolumeReader;
+import io.davit.repository.restic.VolumeRepositories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,8 +22,10 @@ public final class DefaultRunReader implements RunReader {
 
     private final Run run;
     private final IndexReader indexReader;
+    private final VolumeRepositories volumes;
 
-    public DefaultRunReader(Run run, IndexReader indexReader) {
+    public DefaultRunReader(Run run, IndexReader indexReader, VolumeRepositories volumes) {
+        this.volumes = volumes;
         this.run = run;
         this.indexReader = indexReader;
     }
@@ -46,6 +51,11 @@ public final class DefaultRunReader implements RunReader {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public VolumeReader open(StoredVolume volume) {
+        return volumes.read(volume);
     }
 
     @Override

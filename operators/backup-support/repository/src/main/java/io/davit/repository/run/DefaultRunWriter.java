@@ -11,6 +11,7 @@ import io.davit.repository.index.IndexEntrySorter;
 import io.davit.repository.index.IndexWriter;
 import io.davit.repository.pack.ChunkIndex;
 import io.davit.repository.pack.PackWriter;
+import io.davit.repository.restic.VolumeWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +35,7 @@ public final class DefaultRunWriter implements RunWriter {
     private final WriterMarker mark;
     private final Chunker chunker;
     private final PackWriter packWriter;
+    private final RunVolumes volumes;
     private final IndexEntrySorter items;
     private final Instant started;
     private final AtomicLong added = new AtomicLong();
@@ -52,7 +54,8 @@ public final class DefaultRunWriter implements RunWriter {
             RunSlot slot,
             WriterMarker mark,
             Chunker chunker,
-            PackWriter packWriter) {
+            PackWriter packWriter,
+            RunVolumes volumes) {
         this.blobStore = blobStore;
         this.documents = documents;
         this.clock = clock;
@@ -62,6 +65,7 @@ public final class DefaultRunWriter implements RunWriter {
         this.mark = mark;
         this.chunker = chunker;
         this.packWriter = packWriter;
+        this.volumes = volumes;
         this.items = new IndexEntrySorter(packWriter::flush);
         this.started = clock.instant();
     }
@@ -104,13 +108,18 @@ public final class DefaultRunWriter implements RunWriter {
     }
 
     @Override
+    public Optional<VolumeWriter> beginVolume(String name) {
+        return Optional.of(volumes.begin(name, id, origin, started));
+    }
+
+    @Override
     public long bytes() {
-        return added.get();
+        return added.get() + volumes.bytes();
     }
 
     @Override
     public long storedBytes() {
-        return packWriter.stored();
+        return packWriter.stored() + volumes.storedBytes();
     }
 
     @Override
@@ -119,14 +128,15 @@ public final class DefaultRunWriter implements RunWriter {
         IndexWriter.Root list = new IndexWriter(packWriter).write(sorted);
         packWriter.finish();
         ObjectNode recorded = facts.deepCopy();
+        volumes.record(recorded);
         origin.ifPresent(each -> recorded.put(Run.CLUSTER, each.cluster()).put(Run.CLUSTER_REVISION, each.revision()));
         Run run = new Run(
                 id,
                 started,
                 clock.instant(),
                 sorted.entries,
-                sorted.bytes,
-                packWriter.stored(),
+                sorted.bytes + volumes.bytes(),
+                storedBytes(),
                 recorded,
                 Optional.empty());
         // The manifest may be created even if the response is lost.
@@ -140,12 +150,14 @@ public final class DefaultRunWriter implements RunWriter {
                             + "attempt is running");
         }
         tidy(() -> WriterMarker.remove(blobStore, slot));
+        tidy(volumes::onCommitted);
         return run;
     }
 
-    /** Deletes everything that was written, unless the run was committed. */
+    /** Deletes everything that was written except the packs of volumes, unless the run was committed. */
     @Override
     public void close() {
+        volumes.close();
         if (decided) {
             packWriter.close();
         } else {

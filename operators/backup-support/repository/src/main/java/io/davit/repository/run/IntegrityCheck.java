@@ -6,21 +6,26 @@ import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.pack.PackId;
 import io.davit.repository.pack.PackUsage;
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.restic.VolumeRepositories;
 import io.davit.repository.transfer.Parallel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Detects corruption that is visible in listings and manifests. */
 public final class IntegrityCheck {
 
     private final BlobStore blobStore;
     private final RunCatalog catalog;
+    private final VolumeRepositories volumes;
 
-    public IntegrityCheck(BlobStore blobStore, RunCatalog catalog) {
+    public IntegrityCheck(BlobStore blobStore, RunCatalog catalog, VolumeRepositories volumes) {
         this.blobStore = blobStore;
         this.catalog = catalog;
+        this.volumes = volumes;
     }
 
     public List<RepositoryException> problems() {
@@ -28,7 +33,9 @@ public final class IntegrityCheck {
         // The order matters, because runs may be committed concurrently.
         List<RunSlot> slots = catalog.slots("");
         Map<String, Long> packs = sizes(blobStore);
-        Parallel.map(blobStore.requests(), slots, slot -> problems(slot, packs)).forEach(problems::addAll);
+        Map<StoredVolume, RepositoryException> damaged = damagedVolumes("");
+        Parallel.map(blobStore.requests(), slots, slot -> problems(slot, packs, damaged))
+                .forEach(problems::addAll);
         return problems;
     }
 
@@ -36,17 +43,29 @@ public final class IntegrityCheck {
     public Map<RunSlot, RepositoryException> lostPacks(String prefix) {
         List<RunSlot> slots = catalog.slots(prefix);
         Map<String, Long> packs = slots.isEmpty() ? Map.of() : sizes(blobStore);
-        return Parallel.map(blobStore.requests(), slots, slot -> Map.entry(slot, problems(slot, packs))).stream()
+        Map<StoredVolume, RepositoryException> damaged = damagedVolumes(prefix);
+        return Parallel.map(blobStore.requests(), slots, slot -> Map.entry(slot, problems(slot, packs, damaged)))
+                .stream()
                 .filter(each -> !each.getValue().isEmpty())
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, each -> each.getValue().getFirst()));
     }
 
-    private List<RepositoryException> problems(RunSlot slot, Map<String, Long> packs) {
+    private Map<StoredVolume, RepositoryException> damagedVolumes(String prefix) {
+        return volumes.problems(catalog.list(prefix).readable().stream()
+                .flatMap(run -> run.volumes().stream())
+                .toList());
+    }
+
+    private List<RepositoryException> problems(
+            RunSlot slot, Map<String, Long> packs, Map<StoredVolume, RepositoryException> damaged) {
         List<RepositoryException> problems = new ArrayList<>();
         try {
             Manifest manifest = catalog.manifest(slot);
             manifest.packs().forEach((id, pack) -> check(manifest.run().id(), id, pack, packs, problems));
+            manifest.run().volumes().stream()
+                    .flatMap(volume -> Stream.ofNullable(damaged.get(volume)))
+                    .forEach(problems::add);
         } catch (RepositoryException e) {
             if (e.reason() != Reason.Missing && e.reason() != Reason.Damaged) {
                 throw e;

@@ -1,6 +1,8 @@
 package io.davit.repository.run;
 
+import io.davit.repository.restic.StoredVolume;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,6 +46,11 @@ public record Run(
     /** Returns the cluster's resource version when the run started, or 0 if it was not recorded. */
     public long clusterRevision() {
         return facts.path(CLUSTER_REVISION).asLong(0);
+    }
+
+    /** Returns the volumes whose files are in restic repositories. */
+    public List<StoredVolume> volumes() {
+        return StoredVolume.of(facts);
     }
 
     public boolean isVerified() {

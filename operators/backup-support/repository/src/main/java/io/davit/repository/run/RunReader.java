@@ -1,6 +1,8 @@
 package io.davit.repository.run;
 
 import io.davit.repository.index.Entry;
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.restic.VolumeReader;
 import java.io.InputStream;
 import java.util.stream.Stream;
 
@@ -17,6 +19,9 @@ public interface RunReader extends AutoCloseable {
 
     /** Streams the content of an entry, and verifies it as it is read. */
     InputStream open(Entry entry);
+
+    /** Opens one of the run's {@linkplain Run#volumes volumes}. */
+    VolumeReader open(StoredVolume volume);
 
     @Override
     void close();

@@ -49,7 +49,7 @@ public record RunSlot(String name) {
     }
 
     /** Returns the name prefix that all slots of its series share. */
-    String series() {
+    public String series() {
         return name.substring(0, name.indexOf('-', name.indexOf('-') + 1) + 1);
     }
 

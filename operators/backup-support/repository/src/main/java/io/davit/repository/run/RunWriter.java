@@ -1,7 +1,9 @@
 package io.davit.repository.run;
 
+import io.davit.repository.restic.VolumeWriter;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Writes a run. The run is invisible until it is {@linkplain #commit committed}, and is discarded otherwise. */
@@ -14,6 +16,15 @@ public interface RunWriter extends AutoCloseable {
 
     /** Adds an entry of any size from a stream, with bounded memory. */
     void add(String path, InputStream content) throws IOException;
+
+    /**
+     * Begins the backup of a volume with restic; empty if the location cannot hold one. It is closed with the run at the latest.
+     *
+     * @param name {@code NAMESPACE/PVC}
+     */
+    default Optional<VolumeWriter> beginVolume(String name) {
+        return Optional.empty();
+    }
 
     /** Returns the total size of the added content. */
     long bytes();

@@ -1,0 +1,59 @@
+package io.davit.repository.restic;
+
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.restic.format.BlobIndex;
+import io.davit.repository.restic.format.FormatException;
+import io.davit.repository.restic.format.IndexFile;
+import io.davit.repository.restic.format.PackFile;
+import io.davit.repository.transfer.Parallel;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Fills a {@link BlobIndex} from index files, and from the headers of the packs that no intact index file lists. */
+final class IndexLoader {
+
+    private static final int CONCURRENT_HEADERS = 4;
+
+    private IndexLoader() {}
+
+    /**
+     * @param files the sizes of the packs to add, and of the index files to try
+     * @return the packs that each intact index file lists
+     */
+    static Map<String, List<ContentHash>> load(ResticRepository repository, Map<String, Long> files, BlobIndex index) {
+        Map<String, List<ContentHash>> listed = new HashMap<>();
+        files.forEach((file, size) -> {
+            if (file.startsWith(ResticRepository.INDEXES)) {
+                unlessDamaged(() -> IndexFile.read(
+                                repository.key(),
+                                repository.ranges(file).read(0, size.intValue()),
+                                pack -> files.containsKey(ResticRepository.pack(pack)) && !index.hasPack(pack),
+                                index))
+                        .ifPresent(packs -> listed.put(file, packs));
+            }
+        });
+        List<Map.Entry<String, Long>> unlisted = files.entrySet().stream()
+                .filter(file -> file.getKey().startsWith(ResticRepository.PACKS)
+                        && !index.hasPack(ResticRepository.id(file.getKey())))
+                .toList();
+        Parallel.map(
+                Math.min(CONCURRENT_HEADERS, repository.requests()),
+                unlisted,
+                pack -> unlessDamaged(() -> index.add(
+                        ResticRepository.id(pack.getKey()),
+                        PackFile.readHeader(repository.key(), pack.getValue(), repository.ranges(pack.getKey()))
+                                .iterator())));
+        return listed;
+    }
+
+    private static <T> Optional<T> unlessDamaged(Supplier<T> read) {
+        try {
+            return Optional.of(read.get());
+        } catch (FormatException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.davit.repository.restic;
+
+import io.davit.model.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The packs, index files and snapshot file that one backup of a volume needs. The index files list exactly these packs,
+ * so the repository stays valid for restic whichever runs are deleted.
+ *
+ * @param files their sizes by name
+ * @param added those that no earlier verification has read
+ */
+record Inventory(Map<String, Long> files, Set<String> added) {
+
+    static final Inventory EMPTY = new Inventory(Map.of(), Set.of());
+
+    static Inventory of(JsonNode json) {
+        Map<String, Long> files = new TreeMap<>();
+        for (String group : List.of("added", "reused")) {
+            json.path(group).forEachEntry((name, size) -> files.put(name, size.asLong()));
+        }
+        return new Inventory(files, Set.copyOf(json.path("added").propertyNames()));
+    }
+
+    ObjectNode toJson() {
+        ObjectNode json = Json.object();
+        files.forEach((name, size) -> json.withObjectProperty(added.contains(name) ? "added" : "reused")
+                .put(name, size));
+        return json;
+    }
+}

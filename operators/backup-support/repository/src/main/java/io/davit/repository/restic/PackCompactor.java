@@ -1,0 +1,98 @@
+package io.davit.repository.restic;
+
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.restic.format.BlobIndex;
+import io.davit.repository.restic.format.BlobReader;
+import io.davit.repository.restic.format.FileNode;
+import io.davit.repository.restic.format.FormatException;
+import io.davit.repository.restic.format.PackFile;
+import io.davit.repository.restic.format.ResticKey;
+import io.davit.repository.restic.format.TreeWalker;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Determines the packs that a snapshot needs. If it uses less than half of a pack, those blobs are copied into a new one,
+ * so that the old pack expires with the older runs. This replaces {@code restic prune}, which needs an exclusive lock.
+ */
+final class PackCompactor {
+
+    private static final int PACK_SIZE = 6 << 20;
+
+    private final ResticKey key;
+    private final BlobIndex index;
+    private final BlobReader blobs;
+    private final BiConsumer<ContentHash, byte[]> store;
+    private final BitSet used = new BitSet();
+    private final Set<ContentHash> packs = new HashSet<>();
+
+    PackCompactor(ResticKey key, BlobIndex index, BlobReader blobs, BiConsumer<ContentHash, byte[]> store) {
+        this.key = key;
+        this.index = index;
+        this.blobs = blobs;
+        this.store = store;
+    }
+
+    /** @throws FormatException if the snapshot is incomplete */
+    Set<ContentHash> packsOf(ContentHash tree) {
+        markUsed(tree);
+        // restic keeps trees and chunks in separate packs.
+        PackFile trees = new PackFile();
+        PackFile chunks = new PackFile();
+        for (BlobIndex.Pack pack : index.packs()) {
+            if (2 * size(pack.blobs().filter(used::get)) > size(pack.blobs())) {
+                packs.add(pack.id());
+            } else {
+                pack.blobs()
+                        .filter(used::get)
+                        .forEach(number -> copy(number, index.blob(number).tree() ? trees : chunks));
+            }
+        }
+        flush(trees);
+        flush(chunks);
+        return packs;
+    }
+
+    private void markUsed(ContentHash tree) {
+        Predicate<FileNode> isNew =
+                file -> !file.blobs().allMatch(number -> number != BlobIndex.ABSENT && used.get(number));
+        try (TreeWalker files = new TreeWalker(blobs, tree, isNew, (_, damage) -> {
+            throw damage;
+        })) {
+            for (FileNode file; (file = files.next()) != null; ) {
+                if (file.blobs().anyMatch(number -> number == BlobIndex.ABSENT)) {
+                    throw new FormatException("a chunk of " + file.path() + " was not uploaded");
+                }
+                file.blobs().forEach(used::set);
+            }
+        }
+        if (used.isEmpty()) {
+            throw new FormatException("the snapshot does not contain the volume");
+        }
+        used.set(index.find(tree, true));
+    }
+
+    private long size(IntStream numbers) {
+        return numbers.mapToLong(number -> index.blob(number).length()).sum();
+    }
+
+    private void copy(int number, PackFile pack) {
+        pack.add(index.blob(number), blobs.stored(number));
+        if (pack.size() >= PACK_SIZE) {
+            flush(pack);
+        }
+    }
+
+    private void flush(PackFile pack) {
+        if (pack.size() > 0) {
+            byte[] content = pack.take(key);
+            ContentHash id = ContentHash.of(content);
+            store.accept(id, content);
+            packs.add(id);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.davit.repository.restic;
+
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.restic.format.BlobIndex;
+import io.davit.repository.restic.format.IndexFile;
+import io.davit.repository.restic.format.PackFile;
+import io.davit.repository.restic.format.SnapshotFile;
+import io.davit.repository.transfer.MappedFile;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The restic repository that one data mover sees. Only its packs are in the location. The key file, the index and the
+ * snapshot are generated, so the data mover can neither read nor reuse any other pack.
+ */
+public final class RepositoryView implements AutoCloseable {
+
+    /** A readable file. */
+    record Content(int size, PackFile.Ranges ranges) {}
+
+    private final ResticRepository repository;
+    private final BlobIndex index;
+    private final Map<String, Long> packSizes;
+    private final @Nullable VolumeWriter writer;
+    private final String password = randomSecret();
+    private final MappedFile scratch = new MappedFile();
+    private final Map<String, Content> generated = new HashMap<>();
+    private long scratchSize;
+
+    /** @param writer null for a read-only view */
+    RepositoryView(
+            ResticRepository repository,
+            BlobIndex index,
+            Map<String, Long> packSizes,
+            Optional<ContentHash> tree,
+            @Nullable VolumeWriter writer) {
+        this.repository = repository;
+        this.index = index;
+        this.packSizes = packSizes;
+        this.writer = writer;
+        try {
+            repository.configAndKey(password).forEach(this::generate);
+            IndexFile.write(
+                    repository.key(),
+                    index,
+                    index.packs(),
+                    file -> generate(ResticRepository.INDEXES + ContentHash.of(file), file));
+            tree.map(root -> SnapshotFile.write(repository.key(), root, Instant.EPOCH, "davit", List.of()))
+                    .ifPresent(file -> generate(ResticRepository.SNAPSHOTS + ContentHash.of(file), file));
+        } catch (RuntimeException e) {
+            scratch.close();
+            throw e;
+        }
+    }
+
+    static String randomSecret() {
+        byte[] secret = new byte[32];
+        new SecureRandom().nextBytes(secret);
+        return HexFormat.of().formatHex(secret);
+    }
+
+    private void generate(String name, byte[] content) {
+        ByteBuffer stored = scratch.slice(scratchSize, content.length).put(content);
+        scratchSize += content.length;
+        generated.put(name, new Content(content.length, (from, length) -> {
+            byte[] range = new byte[length];
+            stored.get(from, range);
+            return range;
+        }));
+    }
+
+    String password() {
+        return password;
+    }
+
+    Optional<VolumeWriter> writer() {
+        return Optional.ofNullable(writer);
+    }
+
+    /** Returns the sizes of the generated files in a folder, by their ID. Neither a backup nor a restore lists packs. */
+    Map<String, Integer> list(String folder) {
+        return generated.entrySet().stream()
+                .filter(file -> file.getKey().startsWith(folder))
+                .collect(Collectors.toMap(
+                        file -> file.getKey().substring(folder.length()),
+                        file -> file.getValue().size()));
+    }
+
+    /** @param name as in the REST protocol, in which packs have no subfolders */
+    Optional<Content> find(String name) {
+        if (!name.startsWith(ResticRepository.PACKS)) {
+            return Optional.ofNullable(generated.get(name));
+        }
+        ContentHash id = ResticRepository.id(name);
+        String pack = ResticRepository.pack(id);
+        return Optional.ofNullable(packSizes.get(pack))
+                .filter(_ -> index.hasPack(id))
+                .map(size -> new Content(size.intValue(), repository.ranges(pack)));
+    }
+
+    @Override
+    public void close() {
+        scratch.close();
+    }
+}

@@ -1,0 +1,159 @@
+package io.davit.repository.restic;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.davit.model.json.Json;
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.restic.format.FormatException;
+import io.davit.repository.transfer.HeapBudget;
+import io.davit.repository.transfer.MappedFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.security.MessageDigest;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.node.ArrayNode;
+
+/**
+ * Handles the requests of one data mover. Nothing is ever deleted or replaced. Locks and index files are acknowledged
+ * and discarded, so a killed data mover leaves none behind.
+ *
+ * @see <a href="https://restic.readthedocs.io/en/stable/100_references.html#rest-backend">REST Backend</a>
+ */
+final class RestProtocol {
+
+    private static final Pattern PATH = Pattern.compile("/(config|(data|index|keys|locks|snapshots)/([0-9a-f]{64})?)");
+    private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{1,9})-([0-9]{1,9})?");
+    private static final int MAX_SNAPSHOT = 1 << 20;
+    private static final int BUFFER = 64 << 10;
+
+    /** The bytes of all uploads that are in memory. Also the size of the largest pack. */
+    private static final int BUDGET = Math.max(26 << 20, HeapBudget.items(6, 1, 512 << 20));
+
+    private static final Semaphore MEMORY = new Semaphore(BUDGET, true);
+
+    private final RepositoryView view;
+
+    RestProtocol(RepositoryView view) {
+        this.view = view;
+    }
+
+    void handle(HttpExchange exchange) throws IOException, InterruptedException {
+        Matcher path = PATH.matcher(exchange.getRequestURI().getRawPath());
+        if (!path.matches()) {
+            respond(exchange, 404);
+            return;
+        }
+        String name = path.group(1);
+        String method = exchange.getRequestMethod();
+        Optional<VolumeWriter> writer =
+                view.writer().filter(_ -> path.group(3) != null && !name.startsWith(ResticRepository.KEYS));
+        if (method.equals("GET") && name.endsWith("/")) {
+            list(exchange, name);
+        } else if ((method.equals("GET") || method.equals("HEAD")) && !name.endsWith("/")) {
+            read(exchange, name);
+        } else if (method.equals("POST") && writer.isPresent()) {
+            write(exchange, name, writer.get());
+        } else {
+            respond(exchange, method.equals("DELETE") && name.startsWith("locks/") ? 200 : 403);
+        }
+    }
+
+    static void respond(HttpExchange exchange, int status) throws IOException {
+        exchange.sendResponseHeaders(status, -1);
+    }
+
+    private void list(HttpExchange exchange, String folder) throws IOException {
+        ArrayNode files = Json.array();
+        view.list(folder)
+                .forEach((name, size) -> files.addObject().put("name", name).put("size", size));
+        byte[] body = Json.bytes(files);
+        exchange.getResponseHeaders().set("Content-Type", "application/vnd.x.restic.rest.v2");
+        exchange.sendResponseHeaders(200, body.length);
+        exchange.getResponseBody().write(body);
+    }
+
+    private void read(HttpExchange exchange, String name) throws IOException {
+        RepositoryView.Content file = view.find(name).orElse(null);
+        if (file == null) {
+            respond(exchange, 404);
+            return;
+        }
+        if (exchange.getRequestMethod().equals("HEAD")) {
+            exchange.getResponseHeaders().set("Content-Length", Integer.toString(file.size()));
+            respond(exchange, 200);
+            return;
+        }
+        Matcher range = RANGE.matcher(
+                Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Range"), ""));
+        boolean partial = range.matches();
+        int from = partial ? Integer.parseInt(range.group(1)) : 0;
+        int end = partial && range.group(2) != null ? Integer.parseInt(range.group(2)) + 1 : file.size();
+        if (from >= end || end > file.size()) {
+            respond(exchange, 416);
+            return;
+        }
+        try (InputStream content = ResticRepository.stream(file.ranges(), from, end)) {
+            // Before the headers, so that a failure of the location can still determine the status.
+            byte[] start = content.readNBytes(BUFFER);
+            if (partial) {
+                exchange.getResponseHeaders()
+                        .set("Content-Range", "bytes %d-%d/%d".formatted(from, end - 1, file.size()));
+            }
+            exchange.sendResponseHeaders(partial ? 206 : 200, end - from);
+            exchange.getResponseBody().write(start);
+            content.transferTo(exchange.getResponseBody());
+        } catch (FormatException lost) {
+            respond(exchange, 404);
+        }
+    }
+
+    private static void write(HttpExchange exchange, String name, VolumeWriter writer)
+            throws IOException, InterruptedException {
+        InputStream body = exchange.getRequestBody();
+        if (name.startsWith(ResticRepository.PACKS)) {
+            writePack(body, ResticRepository.id(name), writer);
+        } else if (name.startsWith(ResticRepository.SNAPSHOTS)) {
+            writer.addSnapshot(body.readNBytes(MAX_SNAPSHOT));
+        } else {
+            body.transferTo(OutputStream.nullOutputStream());
+        }
+        respond(exchange, 200);
+    }
+
+    /** Receives the pack into a file, so that a slow or dead data mover holds no memory that others wait for. */
+    private static void writePack(InputStream body, ContentHash id, VolumeWriter writer)
+            throws IOException, InterruptedException {
+        try (RandomAccessFile spool = MappedFile.temporaryFile()) {
+            MessageDigest digest = ContentHash.digest();
+            byte[] buffer = new byte[BUFFER];
+            int size = 0;
+            for (int count; (count = body.readNBytes(buffer, 0, BUFFER)) > 0; size += count) {
+                if (size + count > BUDGET) {
+                    throw new FormatException(
+                            "a pack exceeds %d MiB: raise the operator's memory limit".formatted(BUDGET >> 20));
+                }
+                ContentHash.update(digest, buffer, 0, count);
+                spool.write(buffer, 0, count);
+            }
+            if (!ContentHash.of(digest).equals(id)) {
+                throw new FormatException("pack " + id + " does not match its hash");
+            }
+            MEMORY.acquire(size);
+            try {
+                byte[] content = new byte[size];
+                spool.seek(0);
+                for (int at = 0; at < size; at += BUFFER) {
+                    spool.readFully(content, at, Math.min(BUFFER, size - at));
+                }
+                writer.addPack(id, content);
+            } finally {
+                MEMORY.release(size);
+            }
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package io.davit.repository.restic;
+
+import io.davit.model.json.Json;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.crypto.DerivedKeys;
+import io.davit.repository.crypto.EncryptedDocuments;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.restic.format.BlobIndex;
+import io.davit.repository.restic.format.BlobReader;
+import io.davit.repository.restic.format.ChunkerPolynomial;
+import io.davit.repository.restic.format.FormatException;
+import io.davit.repository.restic.format.PackFile;
+import io.davit.repository.restic.format.ResticKey;
+import io.davit.repository.transfer.PartsInputStream;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** The layout and the key of one volume's restic repository. File names are relative to its folder. */
+final class ResticRepository {
+
+    static final String CONFIG = "config";
+    static final String KEYS = "keys/";
+    static final String PACKS = "data/";
+    static final String INDEXES = "index/";
+    static final String SNAPSHOTS = "snapshots/";
+
+    /** Followed by the ID of the run's writer. restic ignores the folder {@code davit}. */
+    static final String INVENTORY = "davit/inventory-";
+
+    /** Followed by the same ID. */
+    static final String READ_BACK = "davit/verified-";
+
+    /** Followed by the epoch second at which an unfinished backup began. */
+    static final String STARTED = "davit/started-";
+
+    /** Followed by the last epoch day whose share has been scrubbed. */
+    static final String SCRUBBED = "davit/scrubbed-";
+
+    /** Followed by the ID of a corrupt file. */
+    static final String DAMAGED = "davit/damaged-";
+
+    private static final Pattern CONTENT = Pattern.compile("(data/[0-9a-f]{2}|index|snapshots)/[0-9a-f]{64}");
+    private static final int ID_LENGTH = 64;
+    private static final int SLICE = 2 << 20;
+
+    private final BlobStore store;
+    private final DerivedKeys keys;
+    private final String folder;
+    private final ResticKey key;
+
+    ResticRepository(BlobStore store, DerivedKeys keys, String folder) {
+        this.store = store;
+        this.keys = keys;
+        this.folder = folder;
+        this.key = new ResticKey(derive("key", ResticKey.LENGTH));
+    }
+
+    static String pack(ContentHash id) {
+        String hex = id.toString();
+        return PACKS + hex.substring(0, 2) + "/" + hex;
+    }
+
+    /** Returns whether the file is a pack, an index file or a snapshot file, which are named by their hash. */
+    static boolean isContent(String file) {
+        return CONTENT.matcher(file).matches();
+    }
+
+    static ContentHash id(String file) {
+        return ContentHash.parse(file.substring(file.length() - ID_LENGTH));
+    }
+
+    /** Returns the numbers in the names of the markers with this prefix. */
+    static LongStream markers(Collection<String> files, String prefix) {
+        return files.stream()
+                .filter(file -> file.startsWith(prefix))
+                .map(file -> file.substring(prefix.length()))
+                .filter(number -> number.matches("[0-9]{1,15}"))
+                .mapToLong(Long::parseLong);
+    }
+
+    static String password(DerivedKeys keys) {
+        return HexFormat.of().formatHex(keys.derive("restic password", 32));
+    }
+
+    private byte[] derive(String purpose, int length) {
+        return keys.derive("restic " + purpose + "\0" + folder, length);
+    }
+
+    ResticKey key() {
+        return key;
+    }
+
+    String folder() {
+        return folder;
+    }
+
+    /** Returns the name of a file in the blob store. */
+    String path(String file) {
+        return folder + "/" + file;
+    }
+
+    int requests() {
+        return store.requests();
+    }
+
+    /** Returns the files with which restic opens the repository. They are derived, so concurrent writers agree on them. */
+    Map<String, byte[]> configAndKey(String password) {
+        long polynomial = ChunkerPolynomial.from(
+                ByteBuffer.wrap(derive("chunker", Long.BYTES)).getLong());
+        byte[] config = Json.bytes(Json.object()
+                .put("version", 2)
+                .put("id", HexFormat.of().formatHex(derive("id", 32)))
+                .put("chunker_polynomial", Long.toHexString(polynomial)));
+        byte[] keyFile = key.keyFile(password, derive("salt", ResticKey.SALT_LENGTH));
+        return Map.of(
+                CONFIG,
+                key.encrypt(config, derive("nonce " + ContentHash.of(config), ResticKey.NONCE_LENGTH)),
+                KEYS + ContentHash.of(keyFile),
+                keyFile);
+    }
+
+    /** Creates or repairs the files that plain restic needs. */
+    void initialize(Set<String> present) {
+        configAndKey(password(keys)).forEach((file, content) -> {
+            if (!present.contains(file)
+                    || (!Arrays.equals(store.read(path(file)), content) && store.deleteIfAllowed(path(file)))) {
+                create(file, content);
+            }
+        });
+    }
+
+    /** Returns the sizes of the files whose names have the prefix. */
+    Map<String, Long> list(String prefix) {
+        return store.list(path(prefix)).stream()
+                .collect(Collectors.toMap(file -> file.name().substring(folder.length() + 1), BlobInfo::size));
+    }
+
+    void create(String file, byte[] content) {
+        store.create(path(file), content);
+    }
+
+    /** Creates a marker, unless the location is read-only. */
+    void mark(String marker) {
+        try {
+            create(marker, new byte[] {'\n'});
+        } catch (RepositoryException e) {
+            if (e.reason() != Reason.Denied) {
+                throw e;
+            }
+        }
+    }
+
+    void unmark(String marker) {
+        store.deleteIfAllowed(path(marker));
+    }
+
+    void forgetStarts() {
+        list(STARTED).keySet().forEach(this::unmark);
+    }
+
+    /** Gives access to a file. If it is missing, a read throws a {@link FormatException}, as for other damage. */
+    PackFile.Ranges ranges(String file) {
+        return (from, length) -> {
+            try {
+                return store.read(path(file), from, length);
+            } catch (RepositoryException e) {
+                throw e.reason() == Reason.Missing ? new FormatException("it is missing") : e;
+            }
+        };
+    }
+
+    /** Streams a range of a file with bounded memory. */
+    static InputStream stream(PackFile.Ranges file, int from, int end) {
+        return new PartsInputStream() {
+            private int position = from;
+
+            @Override
+            protected byte @Nullable [] nextPart() {
+                if (position >= end) {
+                    return null;
+                }
+                byte[] slice = file.read(position, Math.min(SLICE, end - position));
+                if (slice.length == 0) {
+                    throw new FormatException("it is truncated");
+                }
+                position += slice.length;
+                return slice;
+            }
+        };
+    }
+
+    BlobReader blobs(BlobIndex index, Consumer<ContentHash> onDamage) {
+        return new BlobReader(key, index, id -> ranges(pack(id)), onDamage);
+    }
+
+    void writeInventory(String file, Inventory inventory) {
+        if (!new EncryptedDocuments(store, keys).create(path(file), inventory.toJson())) {
+            throw new RepositoryException(Reason.Abandoned, store + "/" + path(file) + " already exists");
+        }
+    }
+
+    /** Returns empty if the file is missing or corrupt. */
+    Optional<Inventory> readInventory(String file) {
+        try {
+            return Optional.of(Inventory.of(new EncryptedDocuments(store, keys).read(path(file))));
+        } catch (RepositoryException e) {
+            if (e.reason() != Reason.Missing && e.reason() != Reason.Damaged) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    RepositoryException damage(String file, String problem) {
+        return new RepositoryException(
+                Reason.Damaged,
+                "%s/%s %s; recover it from a replica and run davit backup verify, or take a new backup"
+                        .formatted(store, path(file), problem));
+    }
+}

@@ -1,0 +1,110 @@
+package io.davit.repository.restic;
+
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.restic.format.Blob;
+import io.davit.repository.restic.format.FormatException;
+import io.davit.repository.restic.format.PackFile;
+import io.davit.repository.transfer.HeapBudget;
+import io.davit.repository.transfer.Parallel;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+
+/** Checks the files of a restic repository. A corrupt file gets a marker, so that no later backup reuses it. */
+final class VolumeCheck {
+
+    /** Limits the memory of all checks in the process. */
+    private static final int CONCURRENCY = HeapBudget.items(5, 24 << 20, 8);
+
+    private static final Semaphore READERS = new Semaphore(CONCURRENCY, true);
+
+    private final ResticRepository repository;
+    private final Map<String, Long> present;
+
+    VolumeCheck(ResticRepository repository) {
+        this.repository = repository;
+        this.present = new ConcurrentHashMap<>(repository.list(""));
+    }
+
+    /** Returns the first file of a backup that is lost, truncated or marked as corrupt. */
+    Optional<RepositoryException> problem(StoredVolume volume) {
+        String needed = ", and a backup of volume " + volume.name() + " needs it";
+        Optional<Inventory> inventory = repository.readInventory(volume.inventory());
+        if (inventory.isEmpty()) {
+            return Optional.of(repository.damage(volume.inventory(), "is missing or damaged" + needed));
+        }
+        return inventory.get().files().entrySet().stream()
+                .filter(file -> !file.getValue().equals(present.get(file.getKey()))
+                        || present.containsKey(marker(file.getKey())))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .map(file ->
+                        repository.damage(file, (present.containsKey(file) ? "is damaged" : "is missing") + needed));
+    }
+
+    static String marker(String file) {
+        return ResticRepository.DAMAGED + ResticRepository.id(file);
+    }
+
+    /** Reads those of the files that exist, and returns an error for each corrupt one. */
+    List<RepositoryException> read(Collection<String> files) {
+        Queue<RepositoryException> problems = new ConcurrentLinkedQueue<>();
+        Parallel.forEach(
+                Math.min(CONCURRENCY, repository.requests()),
+                files.stream().filter(present::containsKey).toList(),
+                file -> read(file).ifPresent(problems::add));
+        return List.copyOf(problems);
+    }
+
+    private Optional<RepositoryException> read(String file) {
+        try {
+            READERS.acquire();
+        } catch (InterruptedException e) {
+            throw Parallel.interrupted(e);
+        }
+        try {
+            requireIntact(file, present.getOrDefault(file, 0L).intValue());
+            if (present.remove(marker(file)) != null) {
+                repository.unmark(marker(file));
+            }
+            return Optional.empty();
+        } catch (FormatException e) {
+            repository.mark(marker(file));
+            present.put(marker(file), 0L);
+            return Optional.of(repository.damage(file, "is damaged: " + e.getMessage()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            READERS.release();
+        }
+    }
+
+    private void requireIntact(String file, int size) throws IOException {
+        MessageDigest digest = ContentHash.digest();
+        try (InputStream content = ResticRepository.stream(repository.ranges(file), 0, size)) {
+            if (file.startsWith(ResticRepository.PACKS)) {
+                for (Blob blob : PackFile.readHeader(repository.key(), size, repository.ranges(file))) {
+                    byte[] stored = new byte[blob.length()];
+                    ContentHash.update(digest, stored, 0, content.readNBytes(stored, 0, stored.length));
+                    blob.open(repository.key(), stored).close();
+                }
+            }
+            new DigestInputStream(content, digest).transferTo(OutputStream.nullOutputStream());
+        }
+        if (!ContentHash.of(digest).equals(ResticRepository.id(file))) {
+            throw new FormatException("it does not match its hash");
+        }
+    }
+}

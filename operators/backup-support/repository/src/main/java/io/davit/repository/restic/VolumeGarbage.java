@@ -1,0 +1,112 @@
+package io.davit.repository.restic;
+
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the unreferenced files of restic repositories, for one garbage collection. The small config and key files are
+ * never among them, because a new backup could not avoid their names.
+ */
+public final class VolumeGarbage {
+
+    /**
+     * @param files the files that no run needs
+     * @param resumable the names of those that a backup in progress, or the next one, may use
+     */
+    public record Unreferenced(List<BlobInfo> files, Set<String> resumable) {}
+
+    private final Map<String, List<BlobInfo>> folders;
+    private final Function<String, ResticRepository> repositories;
+
+    VolumeGarbage(List<BlobInfo> files, Function<String, ResticRepository> repositories) {
+        int start = VolumeRepositories.FOLDER.length();
+        this.folders = files.stream()
+                .filter(file -> file.name().indexOf('/', start) > 0)
+                .collect(Collectors.groupingBy(
+                        file -> file.name().substring(0, file.name().indexOf('/', start))));
+        this.repositories = repositories;
+    }
+
+    /** Returns the rank of a file in the order of deletion, in which restic never sees a reference to a deleted file. */
+    public static int deletionRank(String name) {
+        if (name.contains("/" + ResticRepository.SNAPSHOTS)) {
+            return 0;
+        }
+        return name.contains("/" + ResticRepository.INDEXES) ? 1 : 2;
+    }
+
+    /**
+     * @param volumes those of all committed runs
+     * @param writers the slot name prefix of each writer in progress, by its ID
+     * @param resumableSince interrupted backups that began earlier are given up
+     */
+    public Unreferenced find(Collection<StoredVolume> volumes, Map<Long, String> writers, Instant resumableSince) {
+        Map<String, List<StoredVolume>> committed = VolumeRepositories.byRepository(volumes);
+        Unreferenced found = new Unreferenced(new ArrayList<>(), new HashSet<>());
+        folders.forEach((folder, listed) -> {
+            ResticRepository repository = repositories.apply(folder);
+            Map<String, BlobInfo> files = listed.stream()
+                    .collect(Collectors.toMap(file -> file.name().substring(folder.length() + 1), file -> file));
+            boolean unfinished =
+                    writers.values().stream().anyMatch(series -> folder.startsWith(VolumeRepositories.FOLDER + series))
+                            || ResticRepository.markers(files.keySet(), ResticRepository.STARTED)
+                                    .anyMatch(second -> second > resumableSince.getEpochSecond());
+            retainUnreferenced(repository, files.keySet(), committed.getOrDefault(folder, List.of()));
+            found.files().addAll(files.values());
+            if (unfinished) {
+                removeExpired(repository, files.keySet(), writers.keySet());
+                files.values().forEach(file -> found.resumable().add(file.name()));
+            }
+        });
+        return found;
+    }
+
+    private static void retainUnreferenced(ResticRepository repository, Set<String> files, List<StoredVolume> volumes) {
+        // A marker outlives its corrupt file.
+        files.stream()
+                .filter(ResticRepository::isContent)
+                .map(VolumeCheck::marker)
+                .filter(files::contains)
+                .toList()
+                .forEach(files::remove);
+        files.removeIf(file -> !ResticRepository.isContent(file)
+                && Stream.of(
+                                ResticRepository.INVENTORY,
+                                ResticRepository.READ_BACK,
+                                ResticRepository.STARTED,
+                                ResticRepository.DAMAGED)
+                        .noneMatch(file::startsWith));
+        for (StoredVolume volume : volumes) {
+            files.remove(volume.inventory());
+            files.remove(volume.readBackMarker());
+            // Without its inventory, a run may need any file.
+            repository
+                    .readInventory(volume.inventory())
+                    .ifPresentOrElse(
+                            inventory -> files.removeAll(inventory.files().keySet()), files::clear);
+        }
+    }
+
+    /** Removes the files of deleted runs, so that space is freed even if a backup is always in progress. */
+    private static void removeExpired(ResticRepository repository, Set<String> files, Set<Long> writers) {
+        List<String> expired = files.stream()
+                .filter(file -> file.startsWith(ResticRepository.INVENTORY)
+                        && writers.stream().map(VolumeWriter::inventory).noneMatch(file::equals))
+                .toList();
+        for (String file : expired) {
+            files.remove(file);
+            repository
+                    .readInventory(file)
+                    .ifPresent(inventory -> files.removeAll(inventory.files().keySet()));
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.davit.repository.restic;
+
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.restic.format.BlobIndex;
+import io.davit.repository.restic.format.BlobReader;
+import io.davit.repository.restic.format.FileNode;
+import io.davit.repository.restic.format.FormatException;
+import io.davit.repository.restic.format.TarStream;
+import io.davit.repository.restic.format.TreeWalker;
+import java.io.InputStream;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the backup of one volume without the restic program. It needs only the packs: lost metadata files make it slower. */
+public final class VolumeReader implements AutoCloseable {
+
+    private final ResticRepository repository;
+    private final StoredVolume volume;
+    private final ContentHash tree;
+    private @Nullable BlobIndex index;
+
+    VolumeReader(ResticRepository repository, StoredVolume volume) {
+        this.repository = repository;
+        this.volume = volume;
+        this.tree = ContentHash.parse(volume.tree());
+    }
+
+    /** Returns the total size of the files. */
+    public long bytes() {
+        return volume.bytes();
+    }
+
+    /**
+     * Checks that all stored files exist and that none is known to be corrupt, and reads those that this backup added.
+     *
+     * @param readReused whether to read the others too
+     * @throws RepositoryException with {@link Reason#Damaged} if the check fails
+     */
+    public void verify(boolean readReused) {
+        VolumeCheck check = new VolumeCheck(repository);
+        repository
+                .readInventory(volume.inventory())
+                .ifPresent(
+                        inventory -> check.read(readReused ? inventory.files().keySet() : inventory.added()));
+        check.problem(volume).ifPresent(problem -> {
+            throw problem;
+        });
+        repository.mark(volume.readBackMarker());
+    }
+
+    /**
+     * Visits the files and directories.
+     *
+     * @param paths the files and directories to select, with their parents; empty for all
+     * @param onDamage receives each path that cannot be read, and the cause
+     */
+    public void list(
+            Collection<String> paths, Consumer<FileNode> visitor, BiConsumer<String, FormatException> onDamage) {
+        try (TreeWalker files = walk(blobs(), paths, onDamage)) {
+            for (FileNode file; (file = files.next()) != null; ) {
+                visitor.accept(file);
+            }
+        }
+    }
+
+    /** Returns what {@link #list} visits as a {@link TarStream}. */
+    public InputStream openTar(Collection<String> paths, boolean sparse, BiConsumer<String, FormatException> onDamage) {
+        BlobReader blobs = blobs();
+        return new TarStream(blobs, walk(blobs, paths, onDamage), sparse, onDamage);
+    }
+
+    /** Returns a read-only repository that has only this backup. */
+    public RepositoryView view() {
+        return new RepositoryView(
+                repository, index(), repository.list(ResticRepository.PACKS), Optional.of(tree), null);
+    }
+
+    private TreeWalker walk(BlobReader blobs, Collection<String> paths, BiConsumer<String, FormatException> onDamage) {
+        return new TreeWalker(
+                blobs,
+                tree,
+                file -> paths.isEmpty()
+                        || paths.stream().anyMatch(path -> contains(path, file.path()) || contains(file.path(), path)),
+                onDamage);
+    }
+
+    /** Returns whether a path is the other one, or one of its parents. */
+    public static boolean contains(String parent, String path) {
+        return parent.isEmpty() || path.equals(parent) || path.startsWith(parent + "/");
+    }
+
+    private BlobReader blobs() {
+        return repository.blobs(index(), _ -> {});
+    }
+
+    private BlobIndex index() {
+        BlobIndex loaded = index;
+        if (loaded == null) {
+            loaded = new BlobIndex();
+            try {
+                IndexLoader.load(
+                        repository,
+                        repository
+                                .readInventory(volume.inventory())
+                                .map(Inventory::files)
+                                .orElseGet(this::allPacks),
+                        loaded);
+            } catch (RuntimeException e) {
+                loaded.close();
+                throw e;
+            }
+            index = loaded;
+        }
+        return loaded;
+    }
+
+    private Map<String, Long> allPacks() {
+        Map<String, Long> packs = repository.list(ResticRepository.PACKS);
+        packs.keySet().removeIf(file -> !ResticRepository.isContent(file));
+        return packs;
+    }
+
+    @Override
+    public void close() {
+        if (index != null) {
+            index.close();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.davit.repository.restic;
+
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.crypto.DerivedKeys;
+import io.davit.repository.error.RepositoryException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The restic repositories of one location. */
+public final class VolumeRepositories {
+
+    /** Earlier releases neither read nor delete anything in this folder. */
+    static final String FOLDER = "restic/";
+
+    private final BlobStore store;
+    private final DerivedKeys keys;
+
+    public VolumeRepositories(BlobStore store, DerivedKeys keys) {
+        this.store = store;
+        this.keys = keys;
+    }
+
+    /** Returns the password with which plain restic opens all of them. No data mover receives it. */
+    public String password() {
+        return ResticRepository.password(keys);
+    }
+
+    /**
+     * Returns the folder of a volume's repository.
+     *
+     * @param series the prefix of the slot names of its series
+     */
+    public String folder(String series, String cluster, String volume) {
+        return FOLDER + series + keys.pseudonym("volume " + cluster + " " + volume, 16);
+    }
+
+    public VolumeReader read(StoredVolume volume) {
+        return new VolumeReader(open(volume.repository()), volume);
+    }
+
+    /**
+     * Begins the backup of a volume. The run's writer marker must exist.
+     *
+     * @param condemned tests whether garbage collection may delete a file of the blob store
+     */
+    public VolumeWriter write(
+            String folder,
+            VolumeWriter.Target target,
+            Optional<VolumeWriter.Parent> parent,
+            Predicate<String> condemned) {
+        return new VolumeWriter(open(folder), target, parent, condemned);
+    }
+
+    /** Records that no interrupted backup of the volume remains to be resumed. */
+    public void markCommitted(StoredVolume volume) {
+        open(volume.repository()).forgetStarts();
+    }
+
+    /** Returns the first file of each volume that is lost, truncated or known to be corrupt. Reads no packs. */
+    public Map<StoredVolume, RepositoryException> problems(Collection<StoredVolume> volumes) {
+        Map<StoredVolume, RepositoryException> problems = new HashMap<>();
+        byRepository(volumes).forEach((folder, own) -> {
+            VolumeCheck check = new VolumeCheck(open(folder));
+            own.forEach(volume -> check.problem(volume).ifPresent(problem -> problems.put(volume, problem)));
+        });
+        return problems;
+    }
+
+    /**
+     * Reads the share of the volumes' files that is due, so that each is read once in a number of days, and marks the corrupt ones.
+     *
+     * @param since when the oldest of the backups was made
+     */
+    public List<RepositoryException> scrub(Collection<StoredVolume> volumes, int days, Instant since, Instant now) {
+        return byRepository(volumes).entrySet().stream()
+                .flatMap(each -> VolumeScrubber.scrub(open(each.getKey()), each.getValue(), days, since, now).stream())
+                .toList();
+    }
+
+    /** Lists the files for a garbage collection. */
+    public VolumeGarbage garbage() {
+        return new VolumeGarbage(store.list(FOLDER), this::open);
+    }
+
+    static Map<String, List<StoredVolume>> byRepository(Collection<StoredVolume> volumes) {
+        return volumes.stream().collect(Collectors.groupingBy(StoredVolume::repository));
+    }
+
+    private ResticRepository open(String folder) {
+        return new ResticRepository(store, keys, folder);
+    }
+}

@@ -1,0 +1,246 @@
+package io.davit.repository.restic;
+
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.restic.format.Blob;
+import io.davit.repository.restic.format.BlobIndex;
+import io.davit.repository.restic.format.FormatException;
+import io.davit.repository.restic.format.IndexFile;
+import io.davit.repository.restic.format.PackFile;
+import io.davit.repository.restic.format.SnapshotFile;
+import io.davit.repository.transfer.HeapBudget;
+import io.davit.repository.transfer.Parallel;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds one backup to a volume's restic repository. A data mover uploads packs through a {@linkplain #view view}, as
+ * often as it is interrupted, and {@link #finish} then writes the index, the snapshot and the inventory.
+ */
+public final class VolumeWriter implements AutoCloseable {
+
+    /** Limits the memory of all writers in the process. */
+    private static final Semaphore FINISHING = new Semaphore(HeapBudget.items(4, 30 << 20, 8), true);
+
+    private static final int MINUTES_TO_WAIT = 5;
+
+    /** Follows what is added to the location. */
+    public interface Listener {
+
+        void onStored(long bytes);
+
+        void onFinished(StoredVolume volume);
+    }
+
+    /**
+     * The run that the backup belongs to.
+     *
+     * @param volume {@code NAMESPACE/PVC}
+     * @param writer the ID of the run's writer
+     */
+    public record Target(String volume, String run, long writer, Instant time, Listener listener) {}
+
+    /** The previous backup of the volume. */
+    public record Parent(StoredVolume volume, Instant started) {}
+
+    private final ResticRepository repository;
+    private final Target target;
+    private final BlobIndex index;
+
+    /** The sizes of the files that the backup may use. */
+    private final Map<String, Long> usable = new ConcurrentHashMap<>();
+
+    private final Set<String> verified;
+    private final Set<ContentHash> uploaded = ConcurrentHashMap.newKeySet();
+    private final Map<String, List<ContentHash>> indexFiles;
+    private final Optional<ContentHash> parentTree;
+    private volatile @Nullable ContentHash tree;
+
+    VolumeWriter(ResticRepository repository, Target target, Optional<Parent> parent, Predicate<String> condemned) {
+        this.repository = repository;
+        this.target = target;
+        Map<String, Long> present = repository.list("");
+        repository.initialize(present.keySet());
+        repository.mark(ResticRepository.STARTED + target.time().getEpochSecond());
+
+        Inventory previous = parent.flatMap(
+                        each -> repository.readInventory(each.volume().inventory()))
+                .orElse(Inventory.EMPTY);
+        long previousStart = parent.map(each -> each.started().getEpochSecond()).orElse(0L);
+        boolean resuming = previous.files().isEmpty()
+                || ResticRepository.markers(present.keySet(), ResticRepository.STARTED)
+                        .anyMatch(second -> second > previousStart);
+        present.forEach((file, size) -> {
+            boolean wanted = previous.files().containsKey(file)
+                    ? size.equals(previous.files().get(file))
+                    : resuming && file.startsWith(ResticRepository.PACKS);
+            if (wanted
+                    && ResticRepository.isContent(file)
+                    && !present.containsKey(VolumeCheck.marker(file))
+                    && !condemned.test(repository.path(file))) {
+                usable.put(file, size);
+            }
+        });
+        boolean parentVerified = parent.filter(
+                        each -> present.containsKey(each.volume().readBackMarker()))
+                .isPresent();
+        this.verified = usable.keySet().stream()
+                .filter(file -> previous.files().containsKey(file)
+                        && (parentVerified || !previous.added().contains(file)))
+                .collect(Collectors.toSet());
+        // Without a parent, restic reads all files, and uploads only the chunks that the index lacks.
+        this.parentTree = parent.filter(_ -> !previous.files().isEmpty()
+                        && usable.keySet().containsAll(previous.files().keySet()))
+                .map(each -> ContentHash.parse(each.volume().tree()));
+        this.index = new BlobIndex();
+        try {
+            this.indexFiles = IndexLoader.load(repository, usable, index);
+        } catch (RuntimeException e) {
+            index.close();
+            throw e;
+        }
+    }
+
+    static String inventory(long writer) {
+        return ResticRepository.INVENTORY + HexFormat.of().toHexDigits(writer);
+    }
+
+    /** Returns an append-only repository with the previous backup and the packs of interrupted attempts. */
+    public RepositoryView view() {
+        tree = null;
+        return new RepositoryView(repository, index, usable, parentTree, this);
+    }
+
+    /** Stores a pack whose hash has been checked. */
+    void addPack(ContentHash id, byte[] content) {
+        Iterable<Blob> blobs = PackFile.readHeader(
+                repository.key(), content.length, (from, length) -> Arrays.copyOfRange(content, from, from + length));
+        store(ResticRepository.pack(id), content);
+        if (!index.hasPack(id) && uploaded.add(id)) {
+            // On another thread, because the interrupt that ends a session would close the index's files.
+            CompletableFuture.runAsync(() -> index.add(id, blobs.iterator()), Thread::startVirtualThread)
+                    .join();
+        }
+    }
+
+    void addSnapshot(byte[] content) {
+        tree = SnapshotFile.readTree(repository.key(), content);
+    }
+
+    /**
+     * Checks that every file of the data mover's snapshot is complete, and adds the snapshot to the run.
+     *
+     * @param bytes the total size of the files
+     * @throws FormatException if the data mover's upload is invalid
+     * @throws RepositoryException with {@link Reason#Abandoned} if reused data is corrupt, which the next attempt avoids
+     */
+    public StoredVolume finish(long bytes) {
+        ContentHash root = tree;
+        if (root == null) {
+            throw new FormatException("the data mover stored no snapshot");
+        }
+        Set<ContentHash> packs;
+        boolean acquired = awaitTurn();
+        try {
+            packs = new PackCompactor(repository.key(), index, repository.blobs(index, this::onDamage), this::addPack)
+                    .packsOf(root);
+        } finally {
+            FINISHING.release(acquired ? 1 : 0);
+        }
+        Set<String> files = writeIndex(packs);
+        packs.forEach(pack -> files.add(ResticRepository.pack(pack)));
+        byte[] snapshot =
+                SnapshotFile.write(repository.key(), root, target.time(), target.volume(), List.of(target.run()));
+        String snapshotId = ContentHash.of(snapshot).toString();
+        files.add(store(ResticRepository.SNAPSHOTS + snapshotId, snapshot));
+        usable.keySet().retainAll(files);
+        files.removeAll(verified);
+
+        StoredVolume volume = new StoredVolume(
+                target.volume(), repository.folder(), snapshotId, root.toString(), inventory(target.writer()), bytes);
+        repository.writeInventory(volume.inventory(), new Inventory(usable, files));
+        target.listener().onFinished(volume);
+        return volume;
+    }
+
+    /** The wait is limited, so that the huge volumes of one namespace cannot block the others. */
+    private static boolean awaitTurn() {
+        try {
+            return FINISHING.tryAcquire(MINUTES_TO_WAIT, TimeUnit.MINUTES);
+        } catch (InterruptedException e) {
+            throw Parallel.interrupted(e);
+        }
+    }
+
+    private void onDamage(ContentHash pack) {
+        repository.mark(ResticRepository.DAMAGED + pack);
+        if (!uploaded.contains(pack)) {
+            throw new RepositoryException(
+                    Reason.Abandoned,
+                    repository.path(ResticRepository.pack(pack)) + " is damaged, so the run starts again without it");
+        }
+    }
+
+    /** Returns index files that list exactly these packs. Small ones are merged whenever the packs have changed. */
+    private Set<String> writeIndex(Set<ContentHash> packs) {
+        Map<ContentHash, BlobIndex.Pack> unlisted = new LinkedHashMap<>();
+        index.packs().stream().filter(pack -> packs.contains(pack.id())).forEach(pack -> unlisted.put(pack.id(), pack));
+        boolean unchanged =
+                packs.equals(indexFiles.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
+        Set<String> files = new HashSet<>();
+        indexFiles.forEach((file, listed) -> {
+            long blobs = listed.stream()
+                    .flatMap(id -> Stream.ofNullable(unlisted.get(id)))
+                    .mapToLong(pack -> pack.end() - pack.first())
+                    .sum();
+            if (packs.containsAll(listed) && (unchanged || blobs >= IndexFile.TARGET_BLOBS)) {
+                files.add(file);
+                listed.forEach(unlisted::remove);
+            }
+        });
+        IndexFile.write(
+                repository.key(),
+                index,
+                unlisted.values(),
+                content -> files.add(store(ResticRepository.INDEXES + ContentHash.of(content), content)));
+        return files;
+    }
+
+    private String store(String file, byte[] content) {
+        repository.create(file, content);
+        if (usable.put(file, (long) content.length) == null) {
+            target.listener().onStored(content.length);
+        }
+        return file;
+    }
+
+    /** Closes the writer, and leaves the uploaded packs to garbage collection. */
+    public void abandon() {
+        close();
+        repository.forgetStarts();
+    }
+
+    /** Keeps the uploaded packs, from which another attempt can resume. */
+    @Override
+    public void close() {
+        index.close();
+        usable.clear();
+        verified.clear();
+    }
+}

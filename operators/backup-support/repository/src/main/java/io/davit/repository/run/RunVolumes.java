@@ -1,0 +1,88 @@
+package io.davit.repository.run;
+
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.restic.VolumeRepositories;
+import io.davit.repository.restic.VolumeWriter;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The restic backups of a run that is being written. Thread-safe. */
+public final class RunVolumes implements VolumeWriter.Listener {
+
+    private final VolumeRepositories repositories;
+    private final RunCatalog catalog;
+    private final RunSlot slot;
+    private final WriterMarker marker;
+    private final Supplier<Predicate<String>> condemned;
+    private final Queue<VolumeWriter> writers = new ConcurrentLinkedQueue<>();
+    private final Queue<StoredVolume> finished = new ConcurrentLinkedQueue<>();
+    private final AtomicLong stored = new AtomicLong();
+
+    /** @param condemned reads which files garbage collection may delete */
+    public RunVolumes(
+            VolumeRepositories repositories,
+            RunCatalog catalog,
+            RunSlot slot,
+            WriterMarker marker,
+            Supplier<Predicate<String>> condemned) {
+        this.repositories = repositories;
+        this.catalog = catalog;
+        this.slot = slot;
+        this.marker = marker;
+        this.condemned = condemned;
+    }
+
+    VolumeWriter begin(String volume, RunId id, Optional<Origin> origin, Instant started) {
+        String folder =
+                repositories.folder(slot.series(), origin.map(Origin::cluster).orElse(""), volume);
+        Optional<VolumeWriter.Parent> parent = catalog.list(slot.series()).readable().stream()
+                .flatMap(run -> run.volumes().stream()
+                        .filter(each -> each.repository().equals(folder))
+                        .map(each -> new VolumeWriter.Parent(each, run.started())))
+                .findFirst();
+        VolumeWriter writer = repositories.write(
+                folder,
+                new VolumeWriter.Target(volume, id.toString(), slot.writer(), started, this),
+                parent,
+                condemned.get());
+        writers.add(writer);
+        return writer;
+    }
+
+    @Override
+    public void onStored(long bytes) {
+        stored.addAndGet(bytes);
+        marker.renew();
+    }
+
+    @Override
+    public void onFinished(StoredVolume volume) {
+        finished.add(volume);
+    }
+
+    long bytes() {
+        return finished.stream().mapToLong(StoredVolume::bytes).sum();
+    }
+
+    long storedBytes() {
+        return stored.get();
+    }
+
+    void record(ObjectNode facts) {
+        finished.forEach(volume -> volume.record(facts));
+    }
+
+    void onCommitted() {
+        finished.forEach(repositories::markCommitted);
+    }
+
+    void close() {
+        writers.forEach(VolumeWriter::close);
+    }
+}

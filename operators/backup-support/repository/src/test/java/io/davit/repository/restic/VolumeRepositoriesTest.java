@@ -1,0 +1,199 @@
+package io.davit.repository.restic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.model.json.Json;
+import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.restic.format.FormatException;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Verification;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+
+class VolumeRepositoriesTest {
+
+    private final SampleLocation location = new SampleLocation();
+    private final Repository repository = location.repository;
+
+    @Test
+    void verificationReadsNewDataAndChecksThatReusedDataExists() {
+        location.backUp("first", "old");
+        location.reads.clear();
+        Run second = location.backUp("second", "old", "new");
+        assertThat(location.reads).contains(location.packOf("new")).doesNotContain(location.packOf("old"));
+
+        location.store.delete(location.packOf("old"));
+        assertThatThrownBy(() -> location.verify(second, false))
+                .hasMessageContaining(location.packOf("old") + " is missing");
+        repository.invalidateDamagedRuns();
+        assertThat(repository.runs()).hasSize(2).noneMatch(Run::isVerified);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theUploadOfAnInterruptedRunIsReusedAndVerified(boolean committed) {
+        location.backUp("first", "old");
+        try (RunWriter run = location.begin("interrupted")) {
+            VolumeWriter volume = location.upload(run, "new");
+            if (committed) {
+                volume.finish(0);
+                // As an earlier release verifies it, without reading its volumes.
+                repository.add(run.commit(Json.object()).id(), new Verification(location.now, true, 1, ""));
+            }
+        }
+        String uploaded = location.packOf("new");
+        location.collectDaily(2);
+        location.flipBit("new");
+
+        assertThatThrownBy(() -> location.backUp("next", "new")).hasMessageContaining(uploaded + " is damaged");
+    }
+
+    @Test
+    void theScrubFindsCorruptionWithinItsPeriodAndARecoveredFileVerifiesAgain() {
+        Run run = location.backUp("first", "a", "b", "c");
+        location.flipBit("b");
+        List<RepositoryException> found = new ArrayList<>();
+        for (int days : new int[] {1, 0, 4, 2}) {
+            location.now = location.now.plus(Duration.ofDays(days));
+            found.addAll(repository.scrub(SampleLocation.SERIES, 7));
+        }
+        assertThat(found).singleElement().asString().contains(location.packOf("b"));
+        repository.invalidateDamagedRuns();
+        assertThat(repository.runs()).noneMatch(Run::isVerified);
+
+        location.flipBit("b");
+        location.verify(run, true);
+        assertThat(repository.problems()).isEmpty();
+    }
+
+    @Test
+    void garbageCollectionLeavesOnlyTheConfigAndTheKeyOfADeletedVolume() {
+        repository.delete(location.backUp("first", "old").id());
+        try (RunWriter run = location.begin("interrupted")) {
+            location.upload(run, "new");
+        }
+        location.collectDaily(5);
+
+        assertThat(location.restic.list("").keySet())
+                .hasSize(2)
+                .allMatch(file -> file.equals("config") || file.startsWith("keys/"));
+    }
+
+    @Test
+    void aRunKeepsWhatItReusesFromOneThatIsDeletedMeanwhile() {
+        Run first = location.backUp("first", "reused", "removed");
+        try (RunWriter writer = location.begin("second")) {
+            VolumeWriter volume = location.upload(writer, "reused", "new");
+            repository.delete(first.id());
+            assertThat(repository.collectGarbage().condemned()).isPositive();
+            volume.finish(0);
+            location.commit(writer);
+        }
+        String uploaded = location.packOf("new");
+        location.backUp("third", "new");
+        location.collectDaily(3);
+
+        assertThat(repository.problems()).isEmpty();
+        assertThat(location.packOf("new")).isEqualTo(uploaded);
+        assertThat(location.store.files).doesNotContainKey(location.packOf("removed"));
+    }
+
+    @Test
+    void aRunDoesNotReuseAPackThatMayBeDeleted() {
+        repository.delete(location.backUp("first", "file").id());
+        String condemned = location.packOf("file");
+        repository.collectGarbage();
+        location.backUp("second", "file");
+
+        assertThat(location.packOf("file")).isNotEqualTo(condemned);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"index/", "snapshots/", "davit/inventory"})
+    void lostMetadataIsReportedAndCostsNoFile(String lost) {
+        Run run = location.backUp("first", "a", "b");
+        location.store.files.keySet().removeIf(file -> file.startsWith(location.restic.path(lost)));
+        location.collectDaily(3);
+
+        assertThat(repository.problems()).singleElement().asString().contains(lost);
+        assertThat(list(run)).containsExactly("", "a", "b");
+        assertThat(location.store.files).containsKey(location.packOf("a"));
+    }
+
+    @Test
+    void streamsADirectoryListingThatIsLargerThanAChunk() {
+        try (RunWriter run = location.begin("first")) {
+            VolumeWriter volume = location.upload(run, "a");
+            location.addSnapshot(volume, "{\"nodes\":[" + " ".repeat(9 << 20) + "{\"name\":\"last\"}]}");
+            volume.finish(0);
+
+            assertThat(list(location.commit(run))).containsExactly("", "last");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'name':'..'}",
+                "{'name':'a/b'}",
+                "{'name':'a','type':'dir'}",
+                "{'name':'a','content':['ABSENT']}",
+                "{'name':'a','uid':'x'}",
+                "{"
+            })
+    void rejectsAnInvalidOrIncompleteSnapshot(String node) {
+        try (RunWriter run = location.begin("first")) {
+            VolumeWriter volume = location.upload(run, "a");
+            location.addSnapshot(
+                    volume, "{\"nodes\":[" + node.replace('\'', '"').replace("ABSENT", "0".repeat(64)) + "]}");
+
+            assertThatThrownBy(() -> volume.finish(0)).isInstanceOf(FormatException.class);
+        }
+    }
+
+    @Test
+    void checksARepeatedDirectoryOnceAndRejectsExcessiveDepth() {
+        assertThat(finishNested(60).name()).isEqualTo(SampleLocation.VOLUME);
+        assertThatThrownBy(() -> finishNested(100)).hasMessageContaining("too deep");
+    }
+
+    /** Each level has two equal directories. */
+    private StoredVolume finishNested(int depth) {
+        try (RunWriter run = location.begin("nested")) {
+            VolumeWriter volume = location.upload(run, "a");
+            String tree = "{\"nodes\":[]}";
+            for (int level = 0; level < depth; level++) {
+                String subtree = location.addBlob(volume, tree, true).toString();
+                ObjectNode parent = Json.object();
+                Stream.of("a", "b")
+                        .forEach(name -> parent.withArrayProperty("nodes")
+                                .addObject()
+                                .put("name", name.repeat(50))
+                                .put("type", "dir")
+                                .put("subtree", subtree));
+                tree = parent.toString();
+            }
+            location.addSnapshot(volume, tree);
+            return volume.finish(0);
+        }
+    }
+
+    private List<String> list(Run run) {
+        List<String> paths = new ArrayList<>();
+        try (VolumeReader volume = location.read(run)) {
+            volume.list(List.of(), file -> paths.add(file.path()), (_, damage) -> {
+                throw damage;
+            });
+        }
+        return paths;
+    }
+}

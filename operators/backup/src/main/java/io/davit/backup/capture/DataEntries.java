@@ -1,0 +1,72 @@
+package io.davit.backup.capture;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.backup.content.DataPath;
+import io.davit.backup.content.ObjectJson;
+import io.davit.copies.BackupException;
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.restic.VolumeWriter;
+import io.davit.repository.run.RunWriter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Adds application data to a run, one stream at a time, because each takes large buffers. Thread-safe. */
+final class DataEntries {
+
+    private final RunWriter run;
+    private final Set<DataPath> streamed = ConcurrentHashMap.newKeySet();
+    private final Set<DataPath> incomplete = ConcurrentHashMap.newKeySet();
+
+    DataEntries(RunWriter run) {
+        this.run = run;
+    }
+
+    /** Returns whether a stream was begun, which cannot be repeated within the run. */
+    boolean hasStream(DataPath path) {
+        return streamed.contains(path);
+    }
+
+    /** Returns whether a transfer has broken off, in which case the run must not be committed. */
+    boolean isIncomplete(DataPath path) {
+        return incomplete.contains(path);
+    }
+
+    void markIncomplete(DataPath path) {
+        incomplete.add(path);
+    }
+
+    synchronized void addStream(DataPath path, InputStream data) throws IOException {
+        PushbackInputStream output = new PushbackInputStream(data);
+        int first = output.read();
+        if (first < 0) {
+            throw new BackupException(
+                    "Empty", path + ": the command produced no output, and empty backups are rejected");
+        }
+        output.unread(first);
+        streamed.add(path);
+        markIncomplete(path);
+        run.add(path.data(), output);
+    }
+
+    Optional<VolumeWriter> beginVolume(DataPath path) {
+        return run.beginVolume(path.qualifiedName());
+    }
+
+    void addTree(DataPath path, StoredVolume volume) {
+        markIncomplete(path);
+        run.add(path.tree(), volume.tree().getBytes(US_ASCII));
+    }
+
+    /** Completes the data with its descriptor. */
+    void describe(DataPath path, JsonNode how) {
+        markIncomplete(path);
+        run.add(path.description(), ObjectJson.write(how));
+        incomplete.remove(path);
+    }
+}

@@ -1,0 +1,100 @@
+package io.davit.backup.restore;
+
+import io.davit.backup.progress.TransferPosition;
+import io.davit.copies.command.FileProblems;
+import io.davit.copies.command.Restic;
+import io.davit.copies.command.ResticTransfer;
+import io.davit.copies.command.Tar;
+import io.davit.copies.command.VolumeFiles;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.index.Entry;
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.restic.VolumeReader;
+import io.davit.repository.run.RunReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The stored files of one volume. It outlives the data movers of repeated attempts. */
+sealed interface FileSource {
+
+    /** Reads all stored data, so that a corrupt backup is detected before existing files are deleted. */
+    void requireIntact() throws IOException;
+
+    /** Writes the files, and returns warnings about those that were not restored exactly. */
+    List<String> writeTo(VolumeFiles files, Tar tar) throws IOException;
+
+    /** A tar archive in the run. */
+    record Archive(RunReader run, Entry data, boolean truncated, TransferPosition position) implements FileSource {
+
+        @Override
+        public void requireIntact() throws IOException {
+            if (truncated) {
+                throw new IOException("its archive is truncated, so the existing files were kept");
+            }
+            try (InputStream check = run.open(data)) {
+                check.transferTo(OutputStream.nullOutputStream());
+            }
+        }
+
+        @Override
+        public List<String> writeTo(VolumeFiles files, Tar tar) throws IOException {
+            try (InputStream content = position.counting(run.open(data))) {
+                List<String> warnings = files.extract(tar, content);
+                if (truncated) {
+                    throw new IOException("its archive is truncated, so files are missing");
+                }
+                return warnings;
+            }
+        }
+    }
+
+    /** A restic snapshot. If the data mover cannot use restic, it receives the files as a tar archive. */
+    record Snapshot(RunReader run, StoredVolume stored, ResticTransfer transfer, TransferPosition position)
+            implements FileSource {
+
+        @Override
+        public void requireIntact() throws IOException {
+            try (VolumeReader volume = run.open(stored)) {
+                volume.verify(true);
+            } catch (RepositoryException e) {
+                if (e.reason() != RepositoryException.Reason.Damaged) {
+                    throw e;
+                }
+                throw new IOException("the existing files were kept, because " + e.getMessage(), e);
+            }
+        }
+
+        @Override
+        public List<String> writeTo(VolumeFiles files, Tar tar) throws IOException {
+            try (VolumeReader volume = run.open(stored)) {
+                Optional<Restic.Result> result = files.transfer(
+                        transfer,
+                        () -> Optional.of(volume.view()),
+                        (restic, session) -> restic.restore(session, volume, position));
+                return result.isPresent() ? files.explain(result.get().warnings()) : stream(volume, files, tar);
+            }
+        }
+
+        private List<String> stream(VolumeReader volume, VolumeFiles files, Tar tar) throws IOException {
+            List<String> warnings = new ArrayList<>(transfer.warning().stream().toList());
+            FileProblems damaged = FileProblems.errors();
+            try (InputStream content = volume.openTar(
+                    List.of(),
+                    tar == Tar.GNU,
+                    (file, cause) ->
+                            damaged.add(FileProblems.NOT_RESTORED, file, String.valueOf(cause.getMessage())))) {
+                warnings.addAll(files.extract(tar, position.counting(content)));
+            }
+            damaged.requireNone();
+            if (tar != Tar.GNU) {
+                warnings.add(
+                        "the image has no GNU tar, so extended attributes, ACLs and holes were not restored: use Davit's data mover image");
+            }
+            return warnings;
+        }
+    }
+}
