@@ -125,6 +125,8 @@ abstract class BundledOperatorsContract {
                 + backupServiceAccount());
         node.apply(atOffsite(guide.yaml("kind: Backup\n")).replaceFirst("  source: shop.*\n", SHOP_SOURCES.indent(2)));
         runBackup("nightly");
+        assertThat(node.directory().resolve("buckets/backups/clusters/west/restic"))
+                .isDirectoryRecursivelyContaining("glob:**/snapshots/*");
         assertThat(shop.exec("cat /uploads/pre /uploads/post")).isEqualToIgnoringWhitespace("frozen thawed");
 
         shop.destroy();
@@ -132,7 +134,8 @@ abstract class BundledOperatorsContract {
                 + backupServiceAccount());
         try {
             node.apply(atOffsite(Guide.page("restore.md").yaml("kind: Restore")));
-            node.awaitCondition("restore/shop-again", "Ready");
+            assertThat(node.awaitCondition("restore/shop-again", "Ready").toString())
+                    .doesNotContain(VolumeCluster.FALLBACK);
         } finally {
             node.run("kubectl delete clusterrolebinding restore");
         }

@@ -62,18 +62,28 @@ final class ObjectStore {
         return store;
     }
 
+    /** Returns the URL of a folder in the bucket, as restic takes it. */
+    static String resticUrl(String folder) {
+        return "s3:" + ENDPOINT + "/backups/" + folder;
+    }
+
+    /** Returns a shell command that exports the credentials. */
+    static String login() {
+        return "export AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s AWS_EC2_METADATA_DISABLED=true\n"
+                .formatted(ACCESS_KEY, SECRET_KEY);
+    }
+
     /** Runs a {@code davit} command that reads the location directly, with the key saved as the guide describes. */
     String davit(String arguments) throws IOException, InterruptedException {
         return node.run("""
                 cd %s
                 %s
-                export AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s AWS_EC2_METADATA_DISABLED=true
+                %s
                 %s %s --location s3://backups/clusters/west --endpoint %s --key-file backup.key
                 """.formatted(
                         quote(node.directory()),
                         Guide.page("backup.md").command("> backup.key"),
-                        ACCESS_KEY,
-                        SECRET_KEY,
+                        login(),
                         Checkout.DAVIT,
                         arguments,
                         ENDPOINT));

@@ -135,6 +135,7 @@ final class RestoreDrill {
         }
         for (String name : names) {
             JsonNode status = node.awaitCondition(kind + "/" + name, "Ready");
+            assertThat(status.toString()).doesNotContain(VolumeCluster.FALLBACK);
             assertThat(status.has("missing"))
                     .as("%s is partial: %s", name, status)
                     .isFalse();
