@@ -24,6 +24,11 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-kinds</artifactId>
     </dependency>
+    <!-- Parses the JMESPath expressions of imported Kyverno policies. -->
+    <dependency>
+      <groupId>software.amazon.smithy</groupId>
+      <artifactId>smithy-jmespath</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-apiserver</artifactId>

@@ -42,6 +42,7 @@
     <picocli.version>4.7.7</picocli.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <re2j.version>1.9</re2j.version>
+    <smithy.version>1.74.0</smithy.version>
     <jgit.version>8.0.0.202612020050-r</jgit.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <!-- 0.15 words some errors differently than Kubernetes does. -->
@@ -372,6 +373,11 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.smithy</groupId>
+        <artifactId>smithy-jmespath</artifactId>
+        <version>${smithy.version}</version>
       </dependency>
       <dependency>
         <groupId>dnsjava</groupId>

@@ -3,79 +3,161 @@ package io.davit.admission.migration;
 import io.davit.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Builds CEL expressions. */
+/** Builds CEL expressions. Constant operands are folded, and parentheses are added only where they are needed. */
 final class Cel {
 
     static final String TRUE = "true";
     static final String FALSE = "false";
+    static final String EMPTY = "[]";
     static final String METADATA = "dyn(object != null ? object : oldObject).?metadata";
 
     /** The name of a Namespace, or the namespace of any other object. */
     static final String NAMESPACE = "request.?namespace.orValue('')";
 
+    private static final String AND = "&&";
+    private static final String OR = "||";
+    private static final Pattern COMPARISON = Pattern.compile(" ([=!<>]=|[<>]) ");
+    private static final Map<String, String> OPPOSITES =
+            Map.of("==", "!=", "!=", "==", "<", ">=", ">=", "<", ">", "<=", "<=", ">");
+
     private Cel() {}
 
+    static String all(String... terms) {
+        return all(List.of(terms));
+    }
+
     static String all(List<String> terms) {
-        return joined(terms, " && ", TRUE, FALSE);
+        return joined(terms, AND, TRUE, FALSE);
+    }
+
+    static String any(String... terms) {
+        return any(List.of(terms));
     }
 
     static String any(List<String> terms) {
-        return joined(terms, " || ", FALSE, TRUE);
+        return joined(terms, OR, FALSE, TRUE);
     }
 
     private static String joined(List<String> terms, String operator, String neutral, String decisive) {
-        List<String> needed =
-                terms.stream().filter(each -> !each.equals(neutral)).distinct().toList();
+        List<String> needed = terms.stream()
+                .flatMap(each -> CelSyntax.operands(each, operator).stream())
+                .filter(each -> !each.equals(neutral))
+                .distinct()
+                .toList();
         if (needed.contains(decisive)) {
             return decisive;
         }
         return switch (needed.size()) {
             case 0 -> neutral;
             case 1 -> needed.getFirst();
-            default -> needed.stream().map(Cel::grouped).collect(Collectors.joining(operator));
+            default ->
+                needed.stream()
+                        .map(each -> CelSyntax.isLogical(each) ? grouped(each) : each)
+                        .collect(Collectors.joining(" " + operator + " "));
         };
     }
 
     static String not(String term) {
-        return switch (term) {
-            case TRUE -> FALSE;
-            case FALSE -> TRUE;
-            default -> "!" + grouped(term);
+        if (term.equals(TRUE) || term.equals(FALSE)) {
+            return String.valueOf(term.equals(FALSE));
+        }
+        for (String operator : List.of(OR, AND)) {
+            List<String> operands = CelSyntax.operands(term, operator);
+            if (operands.size() > 1) {
+                List<String> negated = operands.stream().map(Cel::not).toList();
+                return operator.equals(OR) ? all(negated) : any(negated);
+            }
+        }
+        if (term.endsWith(".size() > 0") && !CelSyntax.isLogical(term)) {
+            return term.replaceFirst("> 0$", "== 0");
+        }
+        Matcher comparison = COMPARISON.matcher(CelSyntax.outline(term));
+        if (!CelSyntax.isLogical(term) && comparison.find()) {
+            return term.substring(0, comparison.start(1))
+                    + OPPOSITES.get(comparison.group(1))
+                    + term.substring(comparison.end(1));
+        }
+        return term.startsWith("!") && CelSyntax.isPrimary(term.substring(1))
+                ? CelSyntax.ungrouped(term.substring(1))
+                : "!" + operand(term);
+    }
+
+    static String implies(String condition, String consequence) {
+        return condition.equals(consequence) ? TRUE : any(not(condition), consequence);
+    }
+
+    /** Like {@link #conditional}, for two Boolean results. */
+    static String choose(String condition, String then, String otherwise) {
+        if (then.equals(otherwise)) {
+            return then;
+        }
+        if (then.equals(TRUE) || then.equals(FALSE)) {
+            return then.equals(TRUE) ? any(condition, otherwise) : all(not(condition), otherwise);
+        }
+        return switch (otherwise) {
+            case TRUE -> implies(condition, then);
+            case FALSE -> all(condition, then);
+            default -> conditional(condition, then, otherwise);
         };
+    }
+
+    static String conditional(String condition, String then, String otherwise) {
+        return switch (condition) {
+            case TRUE -> then;
+            case FALSE -> otherwise;
+            default -> branch(condition) + " ? " + branch(then) + " : " + otherwise;
+        };
+    }
+
+    private static String branch(String term) {
+        return CelSyntax.isConditional(term) || CelSyntax.hasComment(term) ? grouped(term) : term;
+    }
+
+    /** Returns an expression that fails unless the condition holds. CEL has no function that raises an error. */
+    static String failingUnless(String condition, String value) {
+        return conditional(condition, value, "{}['a field that the rule reads is missing']");
+    }
+
+    static String compare(String left, String operator, String right) {
+        return operand(left) + " " + operator + " " + operand(right);
+    }
+
+    static String call(String receiver, String function, String... arguments) {
+        return operand(receiver) + "." + function + "(" + String.join(", ", arguments) + ")";
+    }
+
+    static String concat(List<String> lists) {
+        List<String> needed = lists.stream().filter(each -> !each.equals(EMPTY)).toList();
+        return switch (needed.size()) {
+            case 0 -> EMPTY;
+            case 1 -> needed.getFirst();
+            default -> needed.stream().map(Cel::branch).collect(Collectors.joining(" + "));
+        };
+    }
+
+    /** Adds parentheses if the term has an operator. */
+    static String operand(String term) {
+        return CelSyntax.isPrimary(term) ? term : grouped(term);
     }
 
     /** A comment would swallow a parenthesis on its line. */
     static String grouped(String term) {
-        return "(" + term.strip() + (term.contains("//") ? "\n)" : ")");
+        return "(" + term.strip() + (CelSyntax.hasComment(term) ? "\n)" : ")");
     }
 
     static String in(String value, List<String> candidates) {
-        return candidates.size() == 1
-                ? value + " == " + string(candidates.getFirst())
-                : value + " in " + candidates.stream().map(Cel::string).toList();
-    }
-
-    /** Tests a string against patterns in which {@code *} is any text and {@code ?} is any character. */
-    static String matchesAny(String value, List<String> patterns) {
-        if (patterns.stream().noneMatch(Cel::hasWildcard)) {
-            return in(value, patterns);
-        }
-        return value + ".matches("
-                + string(patterns.stream().map(Cel::regex).collect(Collectors.joining("|", "(?s)^(", ")$"))) + ")";
-    }
-
-    static boolean hasWildcard(String pattern) {
-        return pattern.contains("*") || pattern.contains("?");
-    }
-
-    private static String regex(String pattern) {
-        return pattern.replaceAll("[\\\\.+()|\\[\\]{}^$]", "\\\\$0")
-                .replace("?", ".")
-                .replace("*", ".*");
+        return switch (candidates.size()) {
+            case 0 -> FALSE;
+            case 1 -> compare(value, "==", string(candidates.getFirst()));
+            default ->
+                operand(value) + " in " + candidates.stream().map(Cel::string).toList();
+        };
     }
 
     /** Tests that a map has an entry for each key and value, both of which may have wildcards. */
@@ -84,8 +166,9 @@ final class Cel {
                 .map(each -> "%s.exists(k, %s && %s)"
                         .formatted(
                                 map,
-                                matchesAny("k", List.of(each.getKey())),
-                                matchesAny(map + "[k]", List.of(each.getValue().asString("")))))
+                                Wildcards.matchesAny("k", List.of(each.getKey())),
+                                Wildcards.matchesAny(
+                                        map + "[k]", List.of(each.getValue().asString("")))))
                 .toList());
     }
 
@@ -113,27 +196,10 @@ final class Cel {
         return all(terms);
     }
 
-    /** Returns a literal of type {@code dyn}, because Kubernetes requires the elements of a literal to have one type. */
-    static String literal(JsonNode value) {
-        String text;
-        if (value.isObject()) {
-            text = joined(
-                    value.propertyStream().map(each -> string(each.getKey()) + ": " + literal(each.getValue())),
-                    "{",
-                    "}");
-        } else if (value.isArray()) {
-            text = joined(value.valueStream().map(Cel::literal), "[", "]");
-        } else {
-            text = value.isString() ? string(value.asString()) : value.isMissingNode() ? "null" : Json.text(value);
-        }
-        return "dyn(" + text + ")";
-    }
-
-    private static String joined(Stream<String> elements, String open, String close) {
-        return elements.collect(Collectors.joining(", ", open, close));
-    }
-
     static String string(String text) {
-        return text.matches("[ -~&&[^'\\\\]]*") ? "'" + text + "'" : Json.quote(text);
+        if (!text.matches("[ -~&&[^']]*") || text.endsWith("\\")) {
+            return Json.quote(text);
+        }
+        return (text.contains("\\") ? "r'" : "'") + text + "'";
     }
 }

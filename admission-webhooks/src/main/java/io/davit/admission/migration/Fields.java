@@ -36,4 +36,13 @@ final class Fields {
     static List<String> strings(JsonNode parent, String field) {
         return list(parent, field).stream().map(each -> each.asString("")).toList();
     }
+
+    /** Returns the only one of several alternative fields that is present. */
+    static String oneOf(JsonNode parent, List<String> fields) {
+        List<String> present = fields.stream().filter(parent::hasNonNull).toList();
+        if (present.size() != 1) {
+            throw new NotConvertibleException("it must have exactly one of " + String.join(", ", fields));
+        }
+        return present.getFirst();
+    }
 }

@@ -2,6 +2,7 @@ package io.davit.admission.migration;
 
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.migration.KindResolver.Target;
+import io.davit.admission.verdict.PolicyObjects;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.schema.Defaulter;
@@ -40,7 +41,9 @@ final class GatekeeperConstraints {
                 "generateVAP");
         Fields.allowOnly(spec, "spec", "match", "parameters", "enforcementAction", "scopedEnforcementActions");
         PolicyDraft draft = new PolicyDraft(
-                constraint.kind().kind() + "-" + Meta.of(constraint.object()).name(), constraint);
+                PolicyObjects.VALIDATING,
+                constraint.kind().kind() + "-" + Meta.of(constraint.object()).name(),
+                constraint);
         draft.copy(source, "failurePolicy");
         List<String> operations = Fields.strings(target, "operations");
         match(draft, spec.path("match"), operations.isEmpty() ? List.of("CREATE", "UPDATE") : operations, kinds);
@@ -48,7 +51,10 @@ final class GatekeeperConstraints {
         draft.conditions(Fields.list(source, "matchCondition"));
         ArrayNode variables = draft.spec().putArray("variables");
         variables.addObject().put("name", "anyObject").put("expression", "object != null ? object : oldObject");
-        variables.addObject().put("name", "params").put("expression", Cel.literal(parameters(spec, template)));
+        variables
+                .addObject()
+                .put("name", "params")
+                .put("expression", Term.constant(parameters(spec, template)).dynamic());
         variables.addAll(Fields.list(source, "variables"));
         draft.validations(Fields.list(source, "validations"), "");
         draft.bind(actions(spec));
@@ -120,21 +126,22 @@ final class GatekeeperConstraints {
         List<String> excluded = Fields.strings(match, "excludedNamespaces");
         if (!included.isEmpty()) {
             draft.condition(
-                    "gatekeeper-namespaces", Cel.any(List.of(clusterScoped, Cel.matchesAny(Cel.NAMESPACE, included))));
+                    "gatekeeper-namespaces",
+                    Cel.any(List.of(clusterScoped, Wildcards.matchesAny(Cel.NAMESPACE, included))));
         }
         if (!excluded.isEmpty()) {
             draft.condition(
                     "gatekeeper-excluded-namespaces",
-                    Cel.any(List.of(clusterScoped, Cel.not(Cel.matchesAny(Cel.NAMESPACE, excluded)))));
+                    Cel.any(List.of(clusterScoped, Cel.not(Wildcards.matchesAny(Cel.NAMESPACE, excluded)))));
         }
         String name = match.path("name").asString("");
         if (!name.isEmpty()) {
             draft.condition(
                     "gatekeeper-name",
                     Cel.any(List.of(
-                            Cel.matchesAny(Cel.METADATA + ".?name.orValue('')", List.of(name)),
+                            Wildcards.matchesAny(Cel.METADATA + ".?name.orValue('')", List.of(name)),
                             name.endsWith("*")
-                                    ? Cel.matchesAny(Cel.METADATA + ".?generateName.orValue('')", List.of(name))
+                                    ? Wildcards.matchesAny(Cel.METADATA + ".?generateName.orValue('')", List.of(name))
                                     : Cel.FALSE)));
         }
     }

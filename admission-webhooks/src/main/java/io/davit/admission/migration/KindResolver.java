@@ -2,11 +2,17 @@ package io.davit.admission.migration;
 
 import io.davit.admission.manifest.Manifest;
 import io.davit.builtin.BuiltInKinds;
+import io.davit.kinds.ResourceDefinition;
+import io.davit.kinds.Subresource;
+import io.davit.kinds.type.StructType;
+import io.davit.kinds.type.TypeTable;
 import io.davit.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,7 +24,17 @@ final class KindResolver {
     private final List<Known> known = new ArrayList<>();
     private final Set<String> builtInGroups;
 
-    private record Known(String group, String kind, String resource, boolean namespaced) {}
+    /** @param shapes returns the shape of a subresource, or of the resource for the empty string */
+    private record Known(
+            String group,
+            String version,
+            String kind,
+            String resource,
+            boolean namespaced,
+            Function<String, Shape> shapes) {}
+
+    /** A resource that a policy reads. */
+    record Served(String apiVersion, String kind, String resource, boolean namespaced, Shape shape) {}
 
     /**
      * What a policy matches.
@@ -65,7 +81,7 @@ final class KindResolver {
         }
 
         private static String is(String field, String pattern) {
-            return pattern.equals(ALL) ? Cel.TRUE : Cel.matchesAny(field, List.of(pattern));
+            return pattern.equals(ALL) ? Cel.TRUE : Wildcards.matchesAny(field, List.of(pattern));
         }
     }
 
@@ -74,18 +90,75 @@ final class KindResolver {
         BuiltInKinds.load().all().stream()
                 .map(each -> each.definition())
                 .forEach(each -> known.add(new Known(
-                        each.kind().group(), each.kind().kind(), each.resource().resource(), each.namespaced())));
+                        each.kind().group(),
+                        each.kind().version(),
+                        each.kind().kind(),
+                        each.resource().resource(),
+                        each.namespaced(),
+                        subresource -> builtInShape(each, subresource))));
         builtInGroups = known.stream().map(Known::group).collect(Collectors.toSet());
         for (Manifest each : manifests) {
             if (each.kind().kind().equals("CustomResourceDefinition")) {
                 JsonNode spec = each.object().path("spec");
+                Shape shape = spec.path("versions")
+                        .valueStream()
+                        .map(version -> Shape.ofCustom(version.at("/schema/openAPIV3Schema")))
+                        .reduce(Shape::or)
+                        .orElseGet(KindResolver::unknownShape);
                 known.add(new Known(
                         spec.path("group").asString(""),
+                        ALL,
                         spec.at("/names/kind").asString(""),
                         spec.at("/names/plural").asString(""),
-                        spec.path("scope").asString("").equals("Namespaced")));
+                        spec.path("scope").asString("").equals("Namespaced"),
+                        subresource -> subresource.matches("|status") ? shape : Shape.ANY));
             }
         }
+    }
+
+    private static Shape builtInShape(ResourceDefinition definition, String name) {
+        Subresource subresource = definition.subresource(name);
+        StructType type = TypeTable.get().kind(subresource == null ? definition.kind() : subresource.kind());
+        return type == null || (subresource == null && !name.isEmpty()) ? Shape.ANY : Shape.ofBuiltIn(type);
+    }
+
+    private static Shape unknownShape() {
+        return Shape.ofCustom(Json.object());
+    }
+
+    private Stream<Known> find(String group, String version, String resource) {
+        return known.stream()
+                .filter(each -> each.group().equals(group)
+                        && each.resource().equals(resource)
+                        && (version.equals(ALL)
+                                || each.version().equals(ALL)
+                                || each.version().equals(version)));
+    }
+
+    Shape shape(Target target) {
+        return find(target.group(), target.version(), target.resource())
+                .map(each -> each.shapes().apply(target.subresource()))
+                .reduce(Shape::or)
+                .orElseGet(() -> target.subresource().isEmpty() ? unknownShape() : Shape.ANY);
+    }
+
+    /** Returns whether a target matches only custom resources. */
+    boolean isCustom(Target target) {
+        return target.group().equals(ALL) ? !Wildcards.occurIn(target.kind()) : !builtInGroups.contains(target.group());
+    }
+
+    Served served(String apiVersion, String resource) {
+        int slash = apiVersion.indexOf('/');
+        return find(apiVersion.substring(0, Math.max(slash, 0)), apiVersion.substring(slash + 1), resource)
+                .findFirst()
+                .map(each -> new Served(
+                        apiVersion,
+                        each.kind(),
+                        resource,
+                        each.namespaced(),
+                        each.shapes().apply("")))
+                .orElseThrow(() -> new NotConvertibleException("it reads " + resource + " of " + apiVersion
+                        + ", whose kind is unknown; add the CRD to the files"));
     }
 
     /**
@@ -94,7 +167,7 @@ final class KindResolver {
      */
     List<Target> resolve(String group, String version, String kind, String subresource) {
         if (List.of(group, version, subresource).stream()
-                .anyMatch(each -> Cel.hasWildcard(each) && !each.equals(ALL))) {
+                .anyMatch(each -> Wildcards.occurIn(each) && !each.equals(ALL))) {
             throw new NotConvertibleException("the kind " + kind + " has a partial wildcard in its group or version");
         }
         List<Target> targets = known.stream()
@@ -104,7 +177,7 @@ final class KindResolver {
                 .distinct()
                 .toList();
         boolean closed = builtInGroups.contains(group) || (!group.equals(ALL) && !group.contains("."));
-        if (!targets.isEmpty() || (closed && !Cel.hasWildcard(kind))) {
+        if (!targets.isEmpty() || (closed && !Wildcards.occurIn(kind))) {
             return targets;
         }
         if (!subresource.isEmpty() && !kind.equals(ALL)) {

@@ -2,7 +2,10 @@ package io.davit.admission.migration;
 
 import io.davit.admission.migration.KindResolver.Target;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -93,30 +96,51 @@ final class KyvernoMatch {
         return parts.get(parts.size() - 2).matches("[A-Z].*") || parts.size() == 4 || parts.equals(List.of("*", "*"));
     }
 
-    /** Adds resource rules that cover the match, and conditions for whatever the rules cannot express. */
-    void addTo(PolicyDraft draft) {
+    /**
+     * Adds resource rules that cover the match, and conditions for whatever the rules cannot express.
+     *
+     * @param relevant selects the operations on which the rule can have an effect
+     * @return the matched operations
+     */
+    List<String> addTo(PolicyDraft draft, Predicate<String> relevant) {
         if (targets().isEmpty()) {
             throw new NotConvertibleException("match has no kinds");
         }
         boolean any = Fields.isSet(rule.at("/match/any"));
         boolean single = filters.size() == 1;
+        Set<String> matched = new LinkedHashSet<>();
         List<String> terms = new ArrayList<>();
         for (JsonNode filter : filters) {
             List<Target> targets = targets(filter);
             if (any && targets.isEmpty()) {
                 throw new NotConvertibleException("an entry of match.any has no kinds");
             }
-            targets.forEach(each -> draft.match(each, operations(filter, each, draft)));
+            for (Target target : targets) {
+                List<String> operations = operations(filter, target, draft).stream()
+                        .filter(relevant)
+                        .toList();
+                if (!operations.isEmpty()) {
+                    draft.match(target, operations);
+                    matched.addAll(operations);
+                }
+            }
             JsonNode rest = single ? withoutNative(filter, targets, draft) : filter;
-            terms.add(condition(rest));
+            terms.add(condition(rest, draft));
         }
         draft.condition("kyverno-match", any ? Cel.any(terms) : Cel.all(terms));
         List<String> excluded = filters(rule.path("exclude")).stream()
-                .map(each -> each.valueStream().anyMatch(Fields::isSet) ? condition(each) : Cel.FALSE)
+                .map(each -> each.valueStream().anyMatch(Fields::isSet) ? condition(each, draft) : Cel.FALSE)
                 .toList();
         draft.condition(
                 "kyverno-exclude",
                 Cel.not(Fields.isSet(rule.at("/exclude/all")) ? Cel.all(excluded) : Cel.any(excluded)));
+        if (matched.isEmpty()) {
+            throw new NotConvertibleException("it has no effect on the operations that it matches");
+        }
+        if (matched.contains(Scope.DELETE) && !rule.toString().contains(Scope.DELETE)) {
+            draft.note("names no operations, so it also checks deletions, as in Kyverno");
+        }
+        return List.copyOf(matched);
     }
 
     /** Returns what remains of the only filter after the match constraints have taken their part. */
@@ -127,7 +151,7 @@ final class KyvernoMatch {
             JsonNode selector = resources.path(NAMESPACE_SELECTOR);
             if (targets.stream().allMatch(Target::namespaced)
                     && Fields.isSet(selector)
-                    && !Cel.hasWildcard(selector.toString())) {
+                    && !Wildcards.occurIn(selector.toString())) {
                 draft.constraints().set(NAMESPACE_SELECTOR, resources.remove(NAMESPACE_SELECTOR));
             }
             if (targets.stream().allMatch(Target::isExact)
@@ -144,11 +168,14 @@ final class KyvernoMatch {
         if (!named.isEmpty()) {
             return named;
         }
+        if (CONNECTIONS.contains(target.subresource())) {
+            return List.of("CONNECT");
+        }
         List<String> operations = new ArrayList<>(List.of("CREATE", "UPDATE"));
-        if (CONNECTIONS.contains(target.subresource()) || target.subresource().equals(KindResolver.ALL)) {
+        if (target.subresource().equals(KindResolver.ALL)) {
             operations.add("CONNECT");
         }
-        if (rule.toString().contains("DELETE")) {
+        if (rule.toString().contains("DELETE") || !rule.path("validate").hasNonNull("cel")) {
             operations.add("DELETE");
         } else {
             draft.note("names no operations, and matches " + String.join(", ", operations) + " but not DELETE");
@@ -156,8 +183,8 @@ final class KyvernoMatch {
         return operations;
     }
 
-    private String condition(JsonNode filter) {
-        Fields.allowOnly(filter, "match or exclude", RESOURCES, "subjects");
+    private String condition(JsonNode filter, PolicyDraft draft) {
+        Fields.allowOnly(filter, "match or exclude", RESOURCES, "subjects", "roles", "clusterRoles");
         JsonNode resources = filter.path(RESOURCES);
         Fields.allowOnly(
                 resources,
@@ -201,22 +228,29 @@ final class KyvernoMatch {
                     .map(KyvernoMatch::subject)
                     .toList()));
         }
+        for (String field : List.of("roles", "clusterRoles")) {
+            if (Fields.isSet(filter.path(field))) {
+                terms.add(Loop.anyOf(
+                        UserRoles.variable(field, draft, kinds),
+                        role -> Cel.in(role.cel(), Fields.strings(filter, field))));
+            }
+        }
         return Cel.all(terms);
     }
 
     private static String oneOf(String value, List<String> patterns) {
-        return patterns.isEmpty() ? Cel.TRUE : Cel.matchesAny(value, patterns);
+        return patterns.isEmpty() ? Cel.TRUE : Wildcards.matchesAny(value, patterns);
     }
 
     private static String subject(JsonNode subject) {
         String name = subject.path("name").asString("");
         String user = "request.userInfo.?username.orValue('')";
         return switch (subject.path("kind").asString("")) {
-            case "User" -> Cel.matchesAny(user, List.of(name));
+            case "User" -> Wildcards.matchesAny(user, List.of(name));
             case "Group" ->
-                "request.userInfo.?groups.orValue([]).exists(g, " + Cel.matchesAny("g", List.of(name)) + ")";
+                "request.userInfo.?groups.orValue([]).exists(g, " + Wildcards.matchesAny("g", List.of(name)) + ")";
             case "ServiceAccount" ->
-                Cel.matchesAny(
+                Wildcards.matchesAny(
                         user,
                         List.of("system:serviceaccount:"
                                 + subject.path("namespace").asString("") + ":" + name));

@@ -7,13 +7,14 @@ import io.davit.model.meta.Meta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Converts Kyverno's ValidatingPolicies, and the {@code validate.cel} rules of its ClusterPolicies and Policies.
+ * Converts Kyverno's ValidatingPolicies and MutatingPolicies, and the rules of its ClusterPolicies and Policies.
  *
  * @see <a href="https://kyverno.io/docs/policy-types/">Policy Types</a>
  */
@@ -21,6 +22,9 @@ final class KyvernoPolicies {
 
     private static final String AUTOGEN = "pod-policies.kyverno.io/autogen-controllers";
     private static final String WEBHOOK = "webhookConfiguration";
+    private static final String MUTATE = "mutate";
+    private static final String CEL = "cel";
+    private static final String PRECONDITIONS = "preconditions";
     private static final String CONDITIONS = "matchConditions";
 
     /** The default of a ValidatingPolicy, which omits ReplicationControllers. */
@@ -31,60 +35,118 @@ final class KyvernoPolicies {
     static PolicyDraft ofRule(Manifest source, JsonNode rule, KindResolver kinds) {
         JsonNode spec = source.object().path("spec");
         JsonNode validate = rule.path("validate");
-        JsonNode cel = validate.path("cel");
-        requireCelRule(spec, rule);
-        boolean alone = spec.path("rules").size() == 1;
-        PolicyDraft draft = draft(source, alone ? "" : "-" + rule.path("name").asString(""));
+        String type = type(rule);
+        requireAdmissionPolicy(spec);
+        PolicyDraft draft = draft(source, type.equals(MUTATE), suffix(spec, rule));
         KyvernoMatch match = new KyvernoMatch(rule, kinds);
-        match.addTo(draft);
+        List<String> operations = match.addTo(
+                draft,
+                operation -> Condition.allow(rule.path(PRECONDITIONS), operation)
+                        && (!operation.equals(Scope.DELETE)
+                                || type.equals(CEL)
+                                || ValidateRule.checksDeletions(validate)));
         draft.conditions(Fields.list(spec.path(WEBHOOK), CONDITIONS));
-        draft.conditions(Fields.list(rule, "celPreconditions"));
-        draft.copy(cel, "paramKind", "variables", "auditAnnotations");
-        draft.validations(
-                Fields.list(cel, "expressions"), validate.path("message").asString(""));
         if (match.targets().stream().anyMatch(Target::isPod) && allowsAutogen(spec)) {
             podTemplates(
                     draft, controllers(Meta.of(source.object()).annotations().getOrDefault(AUTOGEN, "all")));
         }
-        for (ObjectNode binding : bind(draft, spec, validate, match)) {
-            if (cel.path("paramRef").deepCopy() instanceof ObjectNode reference) {
-                reference.put(
-                        "parameterNotFoundAction",
-                        reference.path("parameterNotFoundAction").asString("Deny"));
-                binding.set("paramRef", reference);
-                draft.note("reads a " + cel.at("/paramKind/kind").asString("") + "; if that is missing,"
-                        + " parameterNotFoundAction applies to all matching resources, whatever the conditions");
+        boolean ignoresErrors = spec.path(WEBHOOK)
+                .path("failurePolicy")
+                .asString(spec.path("failurePolicy").asString(""))
+                .equals("Ignore");
+        if (ignoresErrors) {
+            draft.note("failurePolicy: Ignore also concerns the webhook; set it in the chart of the webhook service");
+            if (!type.equals(CEL)) {
+                draft.spec().put("failurePolicy", "Ignore");
             }
         }
-        if (Stream.of(spec, spec.path(WEBHOOK))
-                .anyMatch(each -> each.path("failurePolicy").asString("").equals("Ignore"))) {
-            draft.note("failurePolicy: Ignore concerns the webhook; set it in the chart of the webhook service");
+        validate.at("/cel/variables")
+                .forEach(each -> draft.variables().reserve(each.path("name").asString("")));
+        Scope scope = ContextEntries.addTo(new Scope(draft, kinds, match.targets(), operations, Map.of(), 0), rule);
+        if (type.equals(MUTATE)) {
+            MutateRule.translate(rule, scope);
+            draft.spec().put("reinvocationPolicy", "Never");
+            draft.bind(List.of());
+            return draft;
         }
+        List<ObjectNode> bindings = bind(draft, spec, validate, match);
+        if (ValidateRule.TYPES.contains(type)) {
+            ValidateRule.translate(rule, scope, ignoresErrors);
+        } else {
+            draft.condition(
+                    PRECONDITIONS, Condition.of(rule.path(PRECONDITIONS), scope).orFailure());
+            if (type.equals(CEL)) {
+                copyCel(rule, draft, bindings);
+                return draft;
+            }
+            PodSecurityRule.translate(validate.path(type), draft);
+        }
+        // A rule that compares with the old object says nothing about whether that one was in violation.
+        draft.annotate(
+                PolicyObjects.ALLOW_EXISTING_VIOLATIONS,
+                String.valueOf(validate.path("allowExistingViolations").asBoolean(true)
+                        && !rule.toString().contains("oldObject")));
         return draft;
     }
 
-    private static void requireCelRule(JsonNode spec, JsonNode rule) {
+    /** Returns the field that says what a rule does. */
+    private static String type(JsonNode rule) {
+        if (Fields.isSet(rule.path("generate"))) {
+            throw new NotConvertibleException("generate is not supported; write an operator instead");
+        }
+        String action = Fields.isSet(rule.path(MUTATE)) ? MUTATE : "validate";
         Fields.allowOnly(
                 rule,
                 "",
                 "name",
                 "match",
                 "exclude",
+                "context",
+                PRECONDITIONS,
                 "celPreconditions",
-                "validate",
+                action,
                 "skipBackgroundRequests",
                 "reportProperties");
-        // Kyverno applies allowExistingViolations to patterns, not to CEL expressions.
+        String type = action;
+        if (action.equals("validate")) {
+            List<String> types = Stream.concat(ValidateRule.TYPES.stream(), Stream.of(CEL, "podSecurity"))
+                    .toList();
+            Fields.allowOnly(
+                    rule.path(action),
+                    action,
+                    Stream.concat(
+                                    types.stream(),
+                                    Stream.of(
+                                            "message",
+                                            "failureAction",
+                                            "failureActionOverrides",
+                                            "allowExistingViolations"))
+                            .toArray(String[]::new));
+            type = Fields.oneOf(rule.path(action), types);
+        }
+        if (!type.equals(CEL) && Fields.isSet(rule.path("celPreconditions"))) {
+            throw new NotConvertibleException("celPreconditions is only for validate.cel");
+        }
+        return type;
+    }
+
+    /** Mutating policies run in the order of their names, so those of one original are numbered. */
+    private static String suffix(JsonNode spec, JsonNode rule) {
+        List<JsonNode> rules = Fields.list(spec, "rules");
+        if (rules.size() == 1) {
+            return "";
+        }
+        return (Fields.isSet(rule.path(MUTATE))
+                        ? String.format(Locale.ROOT, rules.size() < 100 ? "-%02d-" : "-%04d-", rules.indexOf(rule) + 1)
+                        : "-")
+                + rule.path("name").asString("");
+    }
+
+    /** Kyverno does not apply {@code allowExistingViolations} to CEL expressions. */
+    private static void copyCel(JsonNode rule, PolicyDraft draft, List<ObjectNode> bindings) {
+        JsonNode cel = rule.at("/validate/cel");
         Fields.allowOnly(
-                rule.path("validate"),
-                "validate",
-                "cel",
-                "message",
-                "failureAction",
-                "failureActionOverrides",
-                "allowExistingViolations");
-        Fields.allowOnly(
-                rule.at("/validate/cel"),
+                cel,
                 "validate.cel",
                 "expressions",
                 "variables",
@@ -92,6 +154,21 @@ final class KyvernoPolicies {
                 "paramKind",
                 "paramRef",
                 "generate");
+        draft.conditions(Fields.list(rule, "celPreconditions"));
+        draft.copy(cel, "paramKind", "variables", "auditAnnotations");
+        draft.validations(
+                Fields.list(cel, "expressions"), rule.at("/validate/message").asString(""));
+        if (cel.path("paramRef").deepCopy() instanceof ObjectNode reference) {
+            reference.put(
+                    "parameterNotFoundAction",
+                    reference.path("parameterNotFoundAction").asString("Deny"));
+            bindings.forEach(binding -> binding.set("paramRef", reference));
+            draft.note("reads a " + cel.at("/paramKind/kind").asString("") + "; if that is missing,"
+                    + " parameterNotFoundAction applies to all matching resources, whatever the conditions");
+        }
+    }
+
+    private static void requireAdmissionPolicy(JsonNode spec) {
         Fields.allowOnly(
                 spec,
                 "spec",
@@ -110,9 +187,6 @@ final class KyvernoPolicies {
                 "generateExisting",
                 "mutateExistingOnPolicyUpdate");
         Fields.allowOnly(spec.path(WEBHOOK), WEBHOOK, "failurePolicy", "timeoutSeconds", CONDITIONS);
-        if (!Fields.isSet(rule.at("/validate/cel"))) {
-            throw new NotConvertibleException("it has no validate.cel");
-        }
         if (!spec.path("admission").asBoolean(true)) {
             throw new NotConvertibleException("with admission: false, it applies only to background scans");
         }
@@ -171,7 +245,7 @@ final class KyvernoPolicies {
             List<String> namespaces = Fields.strings(each, "namespaces").stream()
                     .filter(name -> !overridden.contains(name))
                     .toList();
-            if (namespaces.stream().anyMatch(Cel::hasWildcard)
+            if (namespaces.stream().anyMatch(Wildcards::occurIn)
                     || !match.targets().stream().allMatch(Target::namespaced)) {
                 throw new NotConvertibleException(
                         "the failure action can be overridden only for namespaced kinds, and without wildcards");
@@ -206,47 +280,71 @@ final class KyvernoPolicies {
     }
 
     /** Starts a policy, which is confined to the namespace of a namespaced original. */
-    private static PolicyDraft draft(Manifest source, String suffix) {
+    private static PolicyDraft draft(Manifest source, boolean mutates, String suffix) {
+        String kind = mutates ? PolicyObjects.MUTATING : PolicyObjects.VALIDATING;
         Meta meta = Meta.of(source.object());
         if (!source.kind().kind().equals("Policy") && !source.kind().kind().startsWith("Namespaced")) {
-            return new PolicyDraft(meta.name() + suffix, source);
+            return new PolicyDraft(kind, meta.name() + suffix, source);
         }
         if (meta.namespace().isEmpty()) {
             throw new NotConvertibleException("it applies to its own namespace, so set metadata.namespace");
         }
-        PolicyDraft draft = new PolicyDraft(meta.namespace() + "-" + meta.name() + suffix, source);
+        PolicyDraft draft = new PolicyDraft(kind, meta.namespace() + "-" + meta.name() + suffix, source);
         draft.condition(
                 "kyverno-namespace",
                 Cel.in(Cel.NAMESPACE, List.of(meta.namespace())) + " && request.resource.resource != 'namespaces'");
         return draft;
     }
 
-    static PolicyDraft ofValidatingPolicy(Manifest source) {
-        JsonNode spec = source.object().path("spec");
+    /** Converts a ValidatingPolicy or MutatingPolicy, or the namespaced form of one. */
+    static PolicyDraft ofCelPolicy(Manifest source, KindResolver kinds) {
+        boolean mutates = source.kind().kind().endsWith("MutatingPolicy");
+        JsonNode spec = source.object().path("spec").deepCopy();
         Fields.allowOnly(
                 spec,
                 "spec",
-                "matchConstraints",
-                CONDITIONS,
-                "variables",
-                "validations",
-                "auditAnnotations",
-                "failurePolicy",
-                "validationActions",
-                "autogen",
-                "evaluation",
-                WEBHOOK);
-        Fields.allowOnly(spec.path("evaluation"), "spec.evaluation", "mode", "admission", "background");
-        Fields.allowOnly(spec.path("autogen"), "spec.autogen", "podControllers", "validatingAdmissionPolicy");
+                Stream.concat(
+                                Stream.of(
+                                        "matchConstraints",
+                                        CONDITIONS,
+                                        "variables",
+                                        "failurePolicy",
+                                        "autogen",
+                                        "evaluation",
+                                        WEBHOOK),
+                                mutates
+                                        ? Stream.of("mutations", "reinvocationPolicy")
+                                        : Stream.of("validations", "auditAnnotations", "validationActions"))
+                        .toArray(String[]::new));
+        Fields.allowOnly(
+                spec.path("evaluation"), "spec.evaluation", "mode", "admission", "background", "mutateExisting");
+        Fields.allowOnly(
+                spec.path("autogen"),
+                "spec.autogen",
+                "podControllers",
+                "validatingAdmissionPolicy",
+                "mutatingAdmissionPolicy");
         Fields.allowOnly(spec.path(WEBHOOK), WEBHOOK, "timeoutSeconds");
         if (!spec.at("/evaluation/mode").asString("Kubernetes").equals("Kubernetes")
                 || !spec.at("/evaluation/admission/enabled").asBoolean(true)) {
             throw new NotConvertibleException("with this spec.evaluation, it does not apply to admission requests");
         }
-        PolicyDraft draft = draft(source, "");
+        PolicyDraft draft = draft(source, mutates, "");
+        Fields.list(spec, "variables")
+                .forEach(each -> draft.variables().reserve(each.path("name").asString("")));
+        new KyvernoLibraries(draft, kinds).rewrite(spec);
         draft.copy(spec, "failurePolicy", "matchConstraints", "variables", "auditAnnotations");
         draft.conditions(Fields.list(spec, CONDITIONS));
-        draft.validations(Fields.list(spec, "validations"), "");
+        if (mutates) {
+            draft.copy(spec, "mutations");
+            draft.spec()
+                    .put("reinvocationPolicy", spec.path("reinvocationPolicy").asString("Never"));
+        } else {
+            draft.validations(Fields.list(spec, "validations"), "");
+        }
+        if (spec.at("/evaluation/mutateExisting/enabled").asBoolean(false)) {
+            draft.note("mutateExisting is not supported: existing objects change only when they are next written");
+        }
         if (matchesOnlyPods(spec.path("matchConstraints"))) {
             JsonNode named = spec.at("/autogen/podControllers");
             podTemplates(

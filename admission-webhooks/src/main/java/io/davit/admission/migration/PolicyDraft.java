@@ -4,30 +4,32 @@ import io.davit.admission.manifest.Manifest;
 import io.davit.admission.migration.KindResolver.Target;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicyResources;
+import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A ValidatingAdmissionPolicy and its bindings under construction. */
+/** An admission policy and its bindings under construction. */
 final class PolicyDraft {
 
-    /** What a match condition cannot read. */
-    private static final Pattern UNAVAILABLE = Pattern.compile("\\b(variables|namespaceObject)\\b");
-
-    private final ObjectNode policy =
-            Json.object().put("apiVersion", "admissionregistration.k8s.io/v1").put("kind", PolicyObjects.VALIDATING);
+    private final ObjectNode policy = Json.object().put("apiVersion", "admissionregistration.k8s.io/v1");
+    private final DraftVariables variables = new DraftVariables();
+    private final String kind;
     private final String name;
     private final List<ObjectNode> conditions = new ArrayList<>();
     private final List<ObjectNode> bindings = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
-    PolicyDraft(String name, Manifest source) {
+    /** @param kind {@link PolicyObjects#VALIDATING} or {@link PolicyObjects#MUTATING} */
+    PolicyDraft(String kind, String name, Manifest source) {
+        this.kind = kind;
+        policy.put("kind", kind);
         this.name = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.]+", "-").replaceAll("^[-.]+|[-.]+$", "");
         Meta.of(policy).name(this.name);
         annotate("davit.io/imported-from", source.title());
@@ -35,6 +37,14 @@ final class PolicyDraft {
         if (description != null) {
             annotate("kubernetes.io/description", description.strip());
         }
+    }
+
+    boolean mutates() {
+        return kind.equals(PolicyObjects.MUTATING);
+    }
+
+    DraftVariables variables() {
+        return variables;
     }
 
     ObjectNode spec() {
@@ -64,7 +74,7 @@ final class PolicyDraft {
         if (rules.valueStream().noneMatch(rule::equals)) {
             rules.add(rule);
         }
-        if (target.resource().equals(KindResolver.ALL) && !Cel.hasWildcard(target.kind())) {
+        if (target.resource().equals(KindResolver.ALL) && !Wildcards.occurIn(target.kind())) {
             note("matches the kind " + target.kind() + " by name among all resources of the group " + target.group()
                     + "; add its CRD to the files for a narrower rule");
         }
@@ -89,13 +99,15 @@ final class PolicyDraft {
 
     /** Adds a binding, and returns its spec. */
     ObjectNode bind(List<String> actions) {
-        ObjectNode binding = PolicyObjects.binding(PolicyObjects.VALIDATING, name, Action.Deny);
+        ObjectNode binding = PolicyObjects.binding(kind, name, Action.Deny);
         if (!bindings.isEmpty()) {
             Meta.of(binding).name(name + "-" + (bindings.size() + 1));
         }
         bindings.add(binding);
         ObjectNode spec = binding.withObjectProperty("spec");
-        actions.forEach(spec.putArray("validationActions")::add);
+        if (!mutates()) {
+            actions.forEach(spec.putArray("validationActions")::add);
+        }
         return spec;
     }
 
@@ -110,19 +122,84 @@ final class PolicyDraft {
         return notes;
     }
 
-    /** Completes the policy, and returns it followed by its bindings. */
-    List<ObjectNode> build() {
-        List<String> expressions = conditions.stream()
-                .map(each -> each.path("expression").asString(""))
-                .toList();
-        if (expressions.stream().anyMatch(each -> UNAVAILABLE.matcher(each).find())) {
-            guardValidations(Cel.all(expressions));
-        } else if (!conditions.isEmpty()) {
-            spec().putArray("matchConditions").addAll(conditions);
+    /** Completes the policy, and returns a resource for each binding, or the native policy followed by its bindings. */
+    List<ObjectNode> build(PolicyImport.Format format) {
+        List<String> guards = new ArrayList<>();
+        // A false condition outweighs an error in another, so conditions that can fail stay together.
+        boolean guarded = !conditions.stream().allMatch(this::canBeMatchCondition);
+        for (ObjectNode condition : conditions) {
+            String expression = condition.path("expression").asString("");
+            boolean cannotFail = condition.path("name").asString("").matches("(kyverno|gatekeeper)-.*");
+            if (!guarded || (cannotFail && canBeMatchCondition(condition))) {
+                spec().withArrayProperty("matchConditions")
+                        .add(condition.put("expression", CelLayout.of(variables.inlined(expression, spec()))));
+            } else {
+                guards.add(expression);
+            }
+        }
+        if (!guards.isEmpty() && mutates()) {
+            guardMutations(Cel.all(guards));
+        } else if (!guards.isEmpty()) {
+            guardValidations(Cel.all(guards));
+        }
+        variables.writeTo(this);
+        if (format == PolicyImport.Format.RESOURCES) {
+            return bindings.stream().map(this::resource).toList();
+        }
+        if (Meta.of(policy).annotations().containsKey(PolicyObjects.LOOKUPS)) {
+            throw new NotConvertibleException(
+                    "it reads other objects, which only the webhook service can do; omit --native");
         }
         List<ObjectNode> objects = new ArrayList<>(List.of(policy));
         objects.addAll(bindings);
         return objects;
+    }
+
+    /** A match condition cannot read variables or the namespace. Only for a mutation is it worth repeating their definitions. */
+    private boolean canBeMatchCondition(ObjectNode condition) {
+        String written = condition.path("expression").asString("");
+        String expression = mutates() ? variables.inlined(written, spec()) : written;
+        return !CelSyntax.uses(expression, "variables") && !CelSyntax.uses(expression, "namespaceObject");
+    }
+
+    private ObjectNode resource(ObjectNode binding) {
+        GroupVersionKind type = mutates() ? PolicyResources.MUTATING : PolicyResources.VALIDATING;
+        ObjectNode resource =
+                policy.deepCopy().put("apiVersion", type.apiVersion()).put("kind", type.kind());
+        Meta.of(resource).name(Meta.of(binding).name());
+        resource.withObjectProperty("spec")
+                .setAll(binding.withObjectProperty("spec").deepCopy().retain("validationActions", "paramRef"));
+        binding.at("/spec/matchResources/namespaceSelector/matchExpressions")
+                .forEach(each -> resource.withArray("/spec/matchConstraints/namespaceSelector/matchExpressions")
+                        .add(each));
+        return resource;
+    }
+
+    private void declareGuard(String guard) {
+        spec().withArrayProperty("variables")
+                .addObject()
+                .put("name", "isInScope")
+                .put("expression", CelLayout.of(guard));
+    }
+
+    private void guardMutations(String guard) {
+        JsonNode mutations = spec().path("mutations");
+        if (mutations.size() > 1
+                && CelSyntax.uses(
+                        variables.inlined(guard, spec()).replaceAll("object\\.(kind|metadata\\.name)", ""), "object")) {
+            throw new NotConvertibleException(
+                    "it has several mutations, and a condition that reads both the object and other objects");
+        }
+        declareGuard(guard);
+        for (JsonNode each : mutations) {
+            boolean isPatch = each.has("jsonPatch");
+            if (each.path(isPatch ? "jsonPatch" : "applyConfiguration") instanceof ObjectNode mutation) {
+                mutation.put(
+                        "expression",
+                        "!variables.isInScope ? " + (isPatch ? Cel.EMPTY : "Object{}") + " :\n"
+                                + mutation.path("expression").asString(""));
+            }
+        }
     }
 
     private void guardValidations(String guard) {
@@ -130,14 +207,15 @@ final class PolicyDraft {
             throw new NotConvertibleException(
                     "auditAnnotations cannot be combined with conditions that read variables or namespace labels");
         }
-        spec().withArrayProperty("variables")
-                .addObject()
-                .put("name", "isInScope")
-                .put("expression", "dyn(" + Cel.grouped(guard) + ") == true");
+        declareGuard(guard);
         for (JsonNode each : spec().path("validations")) {
             if (each instanceof ObjectNode validation) {
                 String expression = validation.path("expression").asString("");
-                validation.put("expression", "!variables.isInScope || " + Cel.grouped(expression));
+                validation.put(
+                        "expression",
+                        expression.equals(Cel.FALSE)
+                                ? "!variables.isInScope"
+                                : "!variables.isInScope ||\n" + Cel.operand(expression));
                 // The default message would show the guard.
                 if (!validation.hasNonNull("message")) {
                     validation.put("message", "failed expression: " + oneLine(expression));

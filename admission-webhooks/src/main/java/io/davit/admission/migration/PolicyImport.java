@@ -2,7 +2,9 @@ package io.davit.admission.migration;
 
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.UnreadableManifestException;
+import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.model.meta.Meta;
 import java.time.Clock;
@@ -27,6 +29,7 @@ public final class PolicyImport {
     private static final List<String> TESTS = List.of("cli.kyverno.io", "chainsaw.kyverno.io", "test.gatekeeper.sh");
 
     private final List<Manifest> manifests;
+    private final Format format;
     private final KindResolver kinds;
     private final List<Outcome> outcomes = new ArrayList<>();
     private final Map<String, String> sourcesByName = new HashMap<>();
@@ -35,7 +38,7 @@ public final class PolicyImport {
      * The result for one rule, constraint or other object.
      *
      * @param source its position and title
-     * @param objects the policy and its bindings; empty if it is not converted
+     * @param objects what it is converted to; empty if it is not converted
      * @param notes the differences from the original, or the reason why it is not converted
      */
     public record Outcome(String source, List<ObjectNode> objects, List<String> notes) {
@@ -45,13 +48,22 @@ public final class PolicyImport {
         }
     }
 
-    private PolicyImport(List<Manifest> manifests) {
+    /** The kinds to convert to. */
+    public enum Format {
+        /** Davit's ValidatingPolicies and MutatingPolicies. */
+        RESOURCES,
+        /** Kubernetes' admission policies and their bindings. */
+        NATIVE
+    }
+
+    private PolicyImport(List<Manifest> manifests, Format format) {
+        this.format = format;
         this.manifests = manifests;
         this.kinds = new KindResolver(manifests);
     }
 
-    public static List<Outcome> of(List<Manifest> manifests) {
-        PolicyImport conversion = new PolicyImport(manifests);
+    public static List<Outcome> of(List<Manifest> manifests, Format format) {
+        PolicyImport conversion = new PolicyImport(manifests, format);
         manifests.forEach(conversion::add);
         return conversion.outcomes;
     }
@@ -68,9 +80,8 @@ public final class PolicyImport {
                     manifest,
                     source(manifest) + ", rule " + rule.path("name").asString(""),
                     () -> KyvernoPolicies.ofRule(manifest, rule, kinds)));
-        } else if (group.equals("policies.kyverno.io")
-                && (kind.equals("ValidatingPolicy") || kind.equals("NamespacedValidatingPolicy"))) {
-            convert(manifest, source(manifest), () -> KyvernoPolicies.ofValidatingPolicy(manifest));
+        } else if (group.equals("policies.kyverno.io") && kind.matches("(Namespaced)?(Validating|Mutating)Policy")) {
+            convert(manifest, source(manifest), () -> KyvernoPolicies.ofCelPolicy(manifest, kinds));
         } else if (group.equals(CONSTRAINTS)) {
             convert(manifest, source(manifest), () -> GatekeeperConstraints.of(manifest, template(kind), kinds));
         } else if (group.equals(TEMPLATES)) {
@@ -119,12 +130,16 @@ public final class PolicyImport {
     private void convert(Manifest manifest, String source, Supplier<PolicyDraft> conversion) {
         try {
             PolicyDraft draft = conversion.get();
-            List<ObjectNode> objects = draft.build();
+            List<ObjectNode> objects = draft.build(format);
             List<Manifest> converted = objects.stream()
                     .map(each -> new Manifest(manifest.file(), manifest.line(), each))
                     .toList();
             // Compiling finds functions that only the other engine has.
-            new PolicySet(PolicyFiles.validated(converted, List.of()), List.of(), Clock.systemUTC()).validating();
+            new PolicySet(
+                            PolicyFiles.validated(PolicyResources.expanded(converted, Action.Deny), List.of()),
+                            List.of(),
+                            Clock.systemUTC())
+                    .validating();
             for (Manifest each : converted) {
                 String first = sourcesByName.get(each.title());
                 if (first != null) {

@@ -1,13 +1,12 @@
 package io.davit.admission.migration;
 
+import static io.davit.admission.migration.ImportedPolicies.manifests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.admission.check.CheckedManifest;
 import io.davit.admission.check.ManifestCheck;
 import io.davit.admission.manifest.Manifest;
-import io.davit.admission.manifest.Manifests;
 import io.davit.admission.migration.PolicyImport.Outcome;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -140,31 +139,31 @@ class PolicyImportTest {
     @Test
     void namesWhatItCannotConvert() {
         String pods = "match: {resources: {kinds: [Pod]}}";
-        assertThat(
-                        PolicyImport.of(
-                                manifests(
-                                        String.join(
-                                                "---\n",
-                                                clusterPolicy("", pods + ", preconditions: {all: [{key: a}]}"),
-                                                clusterPolicy("", pods + ", exclude: {clusterRoles: [admin]}"),
-                                                clusterPolicy("", "match: {resources: {kinds: Pod}}"),
-                                                clusterPolicy("admission: false,", pods),
-                                                clusterPolicy("", pods).replace("cel:", "pattern:"),
-                                                clusterPolicy("", pods)
-                                                        .replace("c.image == 'ok'", "http.Get(c.image).ok == true"),
-                                                "{apiVersion: kyverno.io/v2, kind: PolicyException, metadata: {name: a}}\n",
-                                                "{apiVersion: constraints.gatekeeper.sh/v1beta1, kind: Other, metadata: {name: a}}\n",
-                                                TEMPLATE.replace("K8sNativeValidation", "Rego")
-                                                        + "{apiVersion: constraints.gatekeeper.sh/v1beta1, kind: Images, metadata: {name: a}}"))))
+        assertThat(PolicyImport.of(
+                        manifests(
+                                String.join(
+                                        "---\n",
+                                        clusterPolicy("", pods + ", preconditions: {all: [{key: a}]}"),
+                                        clusterPolicy("", pods + ", exclude: {teams: [admin]}"),
+                                        clusterPolicy("", "match: {resources: {kinds: Pod}}"),
+                                        clusterPolicy("admission: false,", pods),
+                                        clusterPolicy("", pods).replace("cel:", "manifests:"),
+                                        clusterPolicy("", pods)
+                                                .replace("c.image == 'ok'", "http.Get(c.image).ok == true"),
+                                        "{apiVersion: kyverno.io/v2, kind: PolicyException, metadata: {name: a}}\n",
+                                        "{apiVersion: constraints.gatekeeper.sh/v1beta1, kind: Other, metadata: {name: a}}\n",
+                                        TEMPLATE.replace("K8sNativeValidation", "Rego")
+                                                + "{apiVersion: constraints.gatekeeper.sh/v1beta1, kind: Images, metadata: {name: a}}")),
+                        PolicyImport.Format.RESOURCES))
                 .noneMatch(Outcome::isConverted)
                 .extracting(each -> each.notes().getFirst())
                 .zipSatisfy(
                         List.of(
-                                "preconditions is not supported",
-                                "clusterRoles is not supported",
+                                "the operator '' is not supported",
+                                "teams is not supported",
                                 "kinds must be a list",
                                 "admission: false",
-                                "validate.pattern is not supported",
+                                "validate.manifests is not supported",
                                 "undeclared reference to 'http'",
                                 "do not have this exception",
                                 "its ConstraintTemplate is not among the files",
@@ -181,7 +180,7 @@ class PolicyImportTest {
     }
 
     private List<String> violators(String source) {
-        List<Outcome> outcomes = PolicyImport.of(manifests(source));
+        List<Outcome> outcomes = PolicyImport.of(manifests(source), PolicyImport.Format.RESOURCES);
         assertThat(outcomes).isNotEmpty().allMatch(Outcome::isConverted);
         List<Manifest> policies = outcomes.stream()
                 .flatMap(each -> each.objects().stream())
@@ -196,9 +195,5 @@ class PolicyImportTest {
     private static String verdict(CheckedManifest checked) {
         assertThat(checked.findings()).noneMatch(each -> each.message().contains("resulted in error"));
         return checked.manifest().title() + (checked.isRefused() ? " denied" : "");
-    }
-
-    private static List<Manifest> manifests(String text) {
-        return Manifests.read("test.yaml", text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -3,6 +3,7 @@ package io.davit.app.policy;
 import io.davit.admission.manifest.Documents;
 import io.davit.admission.manifest.SkippedDocument;
 import io.davit.admission.migration.PolicyImport;
+import io.davit.admission.migration.PolicyImport.Format;
 import io.davit.admission.migration.PolicyImport.Outcome;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
@@ -17,19 +18,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code davit policy import}: converts the CEL policies of Kyverno and Gatekeeper. */
+/** {@code davit policy import}: converts the policies of Kyverno and Gatekeeper. */
 @Command(
         name = "import",
         description =
-                "Prints Kyverno's CEL policies, and Gatekeeper's constraints with their CEL templates, as ValidatingAdmissionPolicies with bindings. The exit code is 1 if anything is not converted, and 2 if the import itself fails.",
+                "Prints Kyverno's policies, and Gatekeeper's constraints with their CEL templates, as ValidatingPolicies and MutatingPolicies for the webhook service. The exit code is 1 if anything is not converted, and 2 if the import itself fails.",
         mixinStandardHelpOptions = true,
         exitCodeOnExecutionException = ExitCode.USAGE)
 final class PolicyImportCommand implements Callable<Integer> {
 
     @Mixin
     private InputFiles input = new InputFiles();
+
+    @Option(
+            names = "--native",
+            description =
+                    "Prints Kubernetes' admission policies with bindings instead. An API server ignores their davit.io annotations.")
+    private boolean nativeKinds;
 
     @Spec
     private CommandSpec spec;
@@ -38,7 +46,8 @@ final class PolicyImportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Logging.verbosity(0);
         Documents documents = input.read();
-        List<Outcome> outcomes = new ArrayList<>(PolicyImport.of(documents.manifests()));
+        List<Outcome> outcomes =
+                new ArrayList<>(PolicyImport.of(documents.manifests(), nativeKinds ? Format.NATIVE : Format.RESOURCES));
         List<String> lines = new ArrayList<>();
         for (SkippedDocument each : documents.skipped()) {
             String position = each.file() + ":" + each.line();

@@ -133,10 +133,11 @@ class PolicyCommandTest {
                 """);
         assertThat(run("import", files.toString())).isEqualTo(1);
         assertThat(said.toString())
-                .contains("policyName: pods-has-labels", "- Audit", "davit.io/pod-templates")
-                .contains(
-                        "kyverno.yaml:1: ClusterPolicy pods, rule signed: not converted: verifyImages is not supported")
+                .contains("kind: ValidatingPolicy", "name: pods-has-labels", "- Audit", "davit.io/pod-templates")
+                .contains("kyverno.yaml:1: ClusterPolicy pods, rule signed: not converted: verifyImages")
                 .endsWith("1 of 2 converted\n");
+        assertThat(run("import", "--native", files.toString())).isEqualTo(1);
+        assertThat(said.toString()).contains("kind: ValidatingAdmissionPolicyBinding", "policyName: pods-has-labels");
     }
 
     @Test

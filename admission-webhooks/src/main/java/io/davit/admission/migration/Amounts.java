@@ -1,0 +1,103 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import io.davit.model.quantity.Quantity;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Compares values as numbers, durations, quantities or versions. */
+final class Amounts {
+
+    private static final String DECIMAL = "([0-9]+[.]?[0-9]*|[.][0-9]+)";
+    private static final Pattern NUMBER = Pattern.compile("^[-+]?" + DECIMAL + "([eE][-+]?[0-9]{1,3})?$");
+    private static final Pattern DURATION = Pattern.compile("^[-+]?([0-9]*[.]?[0-9]+([num]?s|m|h))+$");
+    private static final Pattern QUANTITY =
+            Pattern.compile("[-+]?" + DECIMAL + "([KMGTPE]i|[numkMGTPE]|[eE][-+]?[0-9]{1,3})?");
+    private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+([-+].+)?");
+    private static final int MAX_LENGTH = 100;
+
+    private Amounts() {}
+
+    static boolean isAmount(String text) {
+        return text.length() < MAX_LENGTH
+                && (QUANTITY.matcher(text).matches() || DURATION.matcher(text).matches());
+    }
+
+    static String isQuantity(Term string) {
+        return string.kind() == Kind.QUANTITY ? Cel.TRUE : is(string, QUANTITY, "isQuantity(" + string.cel() + ")");
+    }
+
+    static String isDuration(Term string) {
+        return is(string, DURATION, Cel.call(string.cel(), "matches", Cel.string(DURATION.pattern())));
+    }
+
+    static String isNumber(Term string) {
+        return is(string, NUMBER, Cel.call(string.cel(), "matches", Cel.string(NUMBER.pattern())));
+    }
+
+    static String isVersion(Term string) {
+        return is(string, VERSION, "isSemver(" + string.cel() + ")");
+    }
+
+    private static String is(Term string, Pattern syntax, String atRunTime) {
+        String text = string.constantText();
+        return text == null
+                ? atRunTime
+                : String.valueOf(
+                        text.length() < MAX_LENGTH && syntax.matcher(text).matches());
+    }
+
+    /** Compares two numbers, either of which may be written as a string. */
+    static String numbers(Term left, String operator, Term right) {
+        String first = number(left);
+        String second = number(right);
+        if (NUMBER.matcher(first).matches() && NUMBER.matcher(second).matches()) {
+            return holds(new BigDecimal(first).compareTo(new BigDecimal(second)), operator);
+        }
+        // The type checker allows only ordering between an int and a double.
+        boolean mixed = operator.matches("[=!]=") && isDouble(first) != isDouble(second);
+        return Cel.compare(first, operator, mixed ? "dyn(" + second + ")" : second);
+    }
+
+    private static boolean isDouble(String cel) {
+        return cel.startsWith("double(") || cel.matches("-?\\d+\\.\\d+");
+    }
+
+    private static String number(Term term) {
+        String text = term.constantText();
+        if (text != null && isNumber(term).equals(Cel.TRUE)) {
+            return new BigDecimal(text).stripTrailingZeros().toPlainString();
+        }
+        return term.kind() == Kind.NUMBER ? term.cel() : "double(" + term.cel() + ")";
+    }
+
+    static String quantities(Term left, String operator, Term right) {
+        String first = left.constantText();
+        String second = right.constantText();
+        if (first != null
+                && second != null
+                && Cel.all(isQuantity(left), isQuantity(right)).equals(Cel.TRUE)) {
+            return holds(Quantity.parse(first).compareTo(Quantity.parse(second)), operator);
+        }
+        return "quantity(%s).compareTo(quantity(%s)) %s 0".formatted(left.cel(), right.cel(), operator);
+    }
+
+    static String durations(Term left, String operator, Term right) {
+        return "duration(%s) %s duration(%s)".formatted(left.cel(), operator, right.cel());
+    }
+
+    /** Converts a number into a duration string. */
+    static Term seconds(Term number) {
+        return Template.join(List.of(number, Term.constant("s")));
+    }
+
+    static String versions(Term left, String operator, Term right) {
+        return "semver(%s).compareTo(semver(%s)) %s 0".formatted(left.cel(), right.cel(), operator);
+    }
+
+    private static String holds(int order, String operator) {
+        return String.valueOf(
+                operator.equals("!=") ? order != 0 : operator.contains(order == 0 ? "=" : order < 0 ? "<" : ">"));
+    }
+}

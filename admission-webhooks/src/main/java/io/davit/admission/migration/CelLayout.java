@@ -1,0 +1,69 @@
+package io.davit.admission.migration;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Breaks a generated CEL expression into indented lines. */
+final class CelLayout {
+
+    private static final int WIDTH = 110;
+    private static final String INDENT = "  ";
+    private static final Pattern BRACKETS = Pattern.compile("[(\\[{](\\$+)");
+    private static final Pattern LOOP_VARIABLES = Pattern.compile("(\\w+, ){0,2}");
+
+    private CelLayout() {}
+
+    static String of(String expression) {
+        return expression.contains("\n") || expression.contains("// ") ? expression : lines(expression, "");
+    }
+
+    private static String lines(String source, String indent) {
+        if (indent.length() + source.length() <= WIDTH) {
+            return source;
+        }
+        String outline = CelSyntax.outline(source);
+        String inner = indent + INDENT;
+        int question = outline.indexOf(" ? ");
+        int colon = outline.indexOf(" : ");
+        if (question >= 0 && colon > question && !outline.contains(",")) {
+            return lines(source.substring(0, question), indent)
+                    + "\n" + inner + "? " + lines(source.substring(question + 3, colon), inner + INDENT)
+                    + "\n" + inner + ": " + lines(source.substring(colon + 3), inner + INDENT);
+        }
+        for (String separator : List.of(",", " ||", " &&", " +")) {
+            if (outline.contains(separator)) {
+                return CelSyntax.split(source, separator).stream()
+                        .map(each -> lines(each, indent))
+                        .collect(Collectors.joining(separator + "\n" + indent));
+            }
+        }
+        return BRACKETS.matcher(outline)
+                .results()
+                .filter(each -> each.group().length() > WIDTH / 5)
+                .max(Comparator.comparingInt(each -> each.group().length()))
+                .map(each -> opened(source, each.start(1), each.end(1), indent))
+                .orElse(source);
+    }
+
+    /** Moves the content of a pair of brackets to its own lines. */
+    private static String opened(String source, int start, int end, String indent) {
+        if (start == 1) {
+            return source.charAt(0) + lines(source.substring(1, end), indent + " ") + rest(source, end, indent);
+        }
+        Matcher variables = LOOP_VARIABLES.matcher(source).region(start, end);
+        int body = variables.lookingAt() ? variables.end() : start;
+        return lines(source.substring(0, start - 1), indent)
+                + source.substring(start - 1, body).stripTrailing() + "\n" + indent + INDENT
+                + lines(source.substring(body, end), indent + INDENT) + rest(source, end, indent);
+    }
+
+    private static String rest(String source, int end, String indent) {
+        if (source.length() - end < WIDTH / 4) {
+            return source.substring(end);
+        }
+        return "\n" + indent + source.charAt(end) + lines(source.substring(end + 1), indent);
+    }
+}

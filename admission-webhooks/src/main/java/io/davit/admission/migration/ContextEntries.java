@@ -1,0 +1,143 @@
+package io.davit.admission.migration;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Translates the {@code context} of a Kyverno rule into variables and lookups.
+ *
+ * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/external-data-sources/">External Data Sources</a>
+ */
+final class ContextEntries {
+
+    private static final String JMES_PATH = "jmesPath";
+    private static final String DEFAULT = "default";
+    private static final Pattern URL = Pattern.compile(
+            "/(?:api/(?=v1/)|apis/)(?<version>v1|[^/?]+/[^/?]+)(?:/namespaces/(?<namespace>[^/?]+))?"
+                    + "/(?<resource>[^/?]+)(?:/(?<name>[^/?]+))?/?(?:\\?(?<selector>label|field)Selector=(?<terms>[^&%]*(?:%\\p{XDigit}{2}[^&%]*)*+))?");
+    private static final Pattern REQUIREMENT = Pattern.compile("([\\w./-]+)(?:(!=|==?)([\\w.-]+))?");
+
+    private ContextEntries() {}
+
+    /** Returns the scope with the context of a rule or a {@code foreach} declaration. */
+    static Scope addTo(Scope outer, JsonNode owner) {
+        Scope scope = outer;
+        for (JsonNode entry : Fields.list(owner, "context")) {
+            Fields.allowOnly(entry, "context", "name", "variable", "configMap", "apiCall");
+            String name = entry.path("name").asString("");
+            Term value = entry.hasNonNull("configMap")
+                    ? configMap(entry.path("configMap"), scope)
+                    : entry.hasNonNull("apiCall")
+                            ? apiCall(entry.path("apiCall"), scope)
+                            : variable(entry.path("variable"), scope);
+            scope = scope.with(
+                    name,
+                    scope.depth() == 0 ? value.declared(name, scope.draft().variables()) : value);
+        }
+        return scope;
+    }
+
+    private static Term variable(JsonNode variable, Scope scope) {
+        Fields.allowOnly(variable, "context.variable", "value", JMES_PATH, DEFAULT);
+        Term input = variable.hasNonNull("value") ? Template.of(variable.path("value"), scope) : null;
+        Term value = query(variable, input, scope);
+        if (!variable.hasNonNull(DEFAULT)) {
+            return value.required();
+        }
+        return orDefault(value, Template.of(variable.path(DEFAULT), scope));
+    }
+
+    private static Term orDefault(Term value, Term fallback) {
+        Term optional = value.ignoringErrors();
+        return Term.choice(optional.present(), optional.assumed(), fallback);
+    }
+
+    private static Term query(JsonNode entry, @Nullable Term input, Scope scope) {
+        String path = entry.path(JMES_PATH).asString("");
+        if (input == null) {
+            return JmesPath.of(path, null, scope);
+        }
+        return path.isEmpty()
+                ? input
+                : JmesPath.of(path, input.resolved(), scope).validIf(input.valid());
+    }
+
+    private static Term configMap(JsonNode reference, Scope scope) {
+        Fields.allowOnly(reference, "context.configMap", "name", "namespace");
+        return new ObjectLookup(
+                        scope.draft(),
+                        scope.kinds().served("v1", "configmaps"),
+                        Template.of(reference.path("namespace").asString(DEFAULT), scope))
+                .get(Template.of(reference.path("name").asString(""), scope).text());
+    }
+
+    private static Term apiCall(JsonNode call, Scope scope) {
+        if (!call.path("method").asString("GET").equals("GET")) {
+            throw new NotConvertibleException("context.apiCall is supported only with the method GET");
+        }
+        Fields.allowOnly(call, "context.apiCall", "urlPath", "method", JMES_PATH);
+        if (call.hasNonNull(DEFAULT)) {
+            throw new NotConvertibleException("context.apiCall.default is not supported");
+        }
+        Template template = new Template(scope);
+        Matcher url =
+                URL.matcher(template.mask(call.path("urlPath").asString("").strip()));
+        if (!url.matches()
+                || !template.variablesIn(url.group("version") + url.group("resource"))
+                        .isEmpty()) {
+            throw new NotConvertibleException(
+                    "the urlPath " + call.path("urlPath") + " does not get or list one fixed resource");
+        }
+        ObjectLookup lookup = new ObjectLookup(
+                scope.draft(),
+                scope.kinds().served(url.group("version"), url.group("resource")),
+                template.term(Objects.requireNonNullElse(url.group("namespace"), ""))
+                        .text());
+        if (url.group("name") != null) {
+            return query(call, lookup.get(template.term(url.group("name")).text()), scope)
+                    .strict();
+        }
+        Term all = lookup.list();
+        Loop loop = new Loop(all);
+        Term items = Term.of(
+                loop.filter(url.group("selector") == null ? Cel.TRUE : selects(url, loop.element(), template)),
+                all.shape());
+        return query(call, Term.wrapping("items", items).validIf(template.valid()), scope)
+                .strict();
+    }
+
+    private static String selects(Matcher url, Term object, Template template) {
+        List<String> tests = new ArrayList<>();
+        for (String each :
+                URLDecoder.decode(url.group("terms"), StandardCharsets.UTF_8).split(",", -1)) {
+            Matcher requirement = REQUIREMENT.matcher(each);
+            if (!requirement.matches()
+                    || !template.variablesIn(requirement.group(1)).isEmpty()) {
+                throw new NotConvertibleException(
+                        "a selector in a urlPath may only have the forms key, key=value and key!=value");
+            }
+            String key = requirement.group(1);
+            Term actual = object;
+            for (String field : url.group("selector").equals("label")
+                    ? List.of("metadata", "labels", key)
+                    : List.of(key.split("\\.", -1))) {
+                actual = actual.field(field);
+            }
+            if (!actual.kind().isString()) {
+                throw new NotConvertibleException("the field selector " + key + " is not supported");
+            }
+            String test = requirement.group(2) == null
+                    ? actual.present()
+                    : JmesPath.equal(actual, template.term(requirement.group(3)).text());
+            tests.add("!=".equals(requirement.group(2)) ? Cel.not(test) : test);
+        }
+        return Cel.all(tests);
+    }
+}

@@ -1,0 +1,81 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.KindResolver.Target;
+import io.davit.admission.migration.Shape.Kind;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds the expressions that take a container image reference apart. */
+final class ImageReferences {
+
+    static final String METHODS = "registry|repository|tag|digest|identifier|containsDigest";
+
+    private static final String HOST = "'^([^/]*[.:][^/]*|localhost)/'";
+
+    private ImageReferences() {}
+
+    /** Returns Kyverno's {@code images}, which maps each type of container and each container name to an image. */
+    static Term variable(Scope scope) {
+        if (!scope.targets().stream().allMatch(Target::isPod)) {
+            throw new NotConvertibleException("the variable images is supported only in rules for pods");
+        }
+        String image = "container.image";
+        String parts =
+                "{'registry': %s, 'path': %s, 'name': %s[0], ?'tag': optional.ofNonZeroValue(%s), ?'digest': %s.split('@')[?1]}"
+                        .formatted(registry(image, "docker.io"), path(image), nameAndTag(image), tag(image), image);
+        String spec = scope.inVariable().variable(Scope.OBJECT).cel() + ".spec";
+        String images = spec
+                + ".transformMap(field, containers, field in ['containers', 'initContainers', 'ephemeralContainers'],"
+                + " containers.transformMapEntry(i, container, {container.name: " + parts + "}))";
+        Shape reference = Shape.of(Kind.MAP, part -> switch (part) {
+            case "registry", "path", "name" -> Shape.of(Kind.NAME).with(Shape.Presence.REQUIRED);
+            case "tag", "digest" -> Shape.of(Kind.LITERAL);
+            default ->
+                throw new NotConvertibleException("the field '" + part + "' of the variable images is not supported");
+        });
+        return Term.of(
+                scope.draft().variables().declare("images", images),
+                Shape.of(Kind.MAP, _ -> Shape.of(Kind.MAP, _ -> reference)).requiring("containers"));
+    }
+
+    /** Translates a method of the images in Kyverno's CEL library, which spells out Docker Hub's defaults. */
+    static Optional<String> method(String image, String name) {
+        String onHub = "(!%s.matches(%s) || %s.matches('^(index[.])?docker[.]io/'))".formatted(image, HOST, image);
+        return Optional.ofNullable(
+                switch (name) {
+                    case "registry" -> onHub + " ? 'index.docker.io' : " + image + ".split('/')[0]";
+                    case "repository" ->
+                        "(%s && !%s.contains('/') ? 'library/' : '') + %s".formatted(onHub, path(image), path(image));
+                    case "containsDigest" -> image + ".contains('@')";
+                    case "digest" -> image + ".split('@')[?1].orValue('')";
+                    case "tag" -> image + ".contains('@') ? '' : " + nameAndTag(image) + "[?1].orValue('latest')";
+                    case "identifier" ->
+                        image + ".split('@')[?1].orValue(" + nameAndTag(image) + "[?1].orValue('latest'))";
+                    default -> null;
+                });
+    }
+
+    /** Returns a map with the result of each {@link #method}. */
+    static String parts(String image) {
+        return Stream.of(METHODS.split("\\|", -1))
+                .map(name -> Cel.string(name) + ": dyn(" + method(image, name).orElseThrow() + ")")
+                .collect(Collectors.joining(", ", "{", "}"));
+    }
+
+    private static String registry(String image, String fallback) {
+        return "%s.matches(%s) ? %s.split('/')[0] : '%s'".formatted(image, HOST, image, fallback);
+    }
+
+    private static String path(String image) {
+        return "%s.substring(%s.find(%s).size()).find('^[^:@]*')".formatted(image, image, HOST);
+    }
+
+    private static String nameAndTag(String image) {
+        return image + ".split('@')[0].find('[^/]*$').split(':')";
+    }
+
+    private static String tag(String image) {
+        return nameAndTag(image) + "[?1].orValue(" + image + ".contains('@') ? '' : 'latest')";
+    }
+}

@@ -1,0 +1,269 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Translates a call of a JMESPath function.
+ *
+ * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/jmespath/">Kyverno's functions</a>
+ */
+final class JmesFunction {
+
+    private final String name;
+    private final List<Term> arguments;
+    private final List<Term> used = new ArrayList<>();
+
+    JmesFunction(String name, List<Term> arguments) {
+        this.name = name;
+        this.arguments = arguments;
+    }
+
+    Term translate() {
+        Term result = switch (name) {
+            case "length" ->
+                Term.of(Cel.call(next(Kind.STRING, Kind.LIST, Kind.MAP).cel(), "size"), Kind.NUMBER);
+            case "contains" -> contains(next(Kind.STRING, Kind.LIST), nullable());
+            case "keys" -> Term.of(keys(next(Kind.MAP)), Shape.listOf(Shape.of(Kind.NAME)));
+            case "values" -> Loop.values(next(Kind.MAP));
+            case "items" -> items(next(Kind.MAP), constant(), constant());
+            case "label_match" -> labelMatch(next(Kind.MAP), next(Kind.MAP));
+            case "sort" -> sort(next(Kind.LIST));
+            case "max", "min" -> extreme(next(Kind.LIST));
+            case "not_null" -> notNull();
+            case "to_array" -> toArray(nullable());
+            case "to_string" -> scalar(nullable()).text();
+            case "to_number" -> toNumber(scalar(nullable()));
+            case "add" -> arithmetic("+");
+            case "subtract" -> arithmetic("-");
+            case "multiply" -> arithmetic("*");
+            case "starts_with" -> Term.of(Cel.call(string(), "startsWith", string()), Kind.BOOL);
+            case "ends_with" -> Term.of(Cel.call(string(), "endsWith", string()), Kind.BOOL);
+            case "to_lower" -> changeCase(next(Kind.STRING), "lowerAscii");
+            case "to_upper" -> changeCase(next(Kind.STRING), "upperAscii");
+            case "join" -> join(string(), next(Kind.LIST));
+            case "split" -> split(next(Kind.STRING), string());
+            case "replace_all" -> Term.of(Cel.call(string(), "replace", string(), string()), Kind.STRING);
+            case "replace" ->
+                Term.of(
+                        Cel.call(
+                                string(),
+                                "replace",
+                                string(),
+                                string(),
+                                next(Kind.NUMBER).cel()),
+                        Kind.STRING);
+            case "trim_prefix" -> trimPrefix(next(Kind.STRING), string());
+            case "truncate" -> truncate(next(Kind.STRING), next(Kind.NUMBER).cel());
+            case "regex_match" -> regexMatch(string(), next(Kind.STRING, Kind.NUMBER));
+            case "pattern_match" -> patternMatch(next(Kind.STRING), next(Kind.STRING, Kind.NUMBER));
+            case "regex_replace_all", "regex_replace_all_literal" -> replacePrefix(constant(), string(), constant());
+            default -> throw unsupported("has no equivalent in CEL");
+        };
+        if (used.size() != arguments.size()) {
+            throw unsupported("has too many arguments");
+        }
+        return result.dependingOn(used);
+    }
+
+    private Term nullable() {
+        if (used.size() == arguments.size()) {
+            throw unsupported("has too few arguments");
+        }
+        used.add(arguments.get(used.size()));
+        return used.getLast();
+    }
+
+    private Term next(Kind... kinds) {
+        Term argument = nullable().required();
+        if (Stream.of(kinds)
+                .allMatch(kind -> argument.ifKind(kind, _ -> Cel.TRUE).equals(Cel.FALSE))) {
+            throw unsupported("is not supported for the type of argument " + used.size());
+        }
+        used.set(used.size() - 1, argument);
+        return argument.assumed();
+    }
+
+    private String string() {
+        return next(Kind.STRING).cel();
+    }
+
+    private String constant() {
+        String text = next(Kind.STRING).constantText();
+        if (text == null) {
+            throw unsupported("needs a constant as argument " + used.size());
+        }
+        return text;
+    }
+
+    private Term scalar(Term term) {
+        if (term.kind() == Kind.ANY || term.kind().isContainer()) {
+            throw unsupported("is supported only for fields that are known to be scalars");
+        }
+        return term;
+    }
+
+    private NotConvertibleException unsupported(String why) {
+        return new NotConvertibleException("the JMESPath function " + name + " " + why);
+    }
+
+    private static String keys(Term map) {
+        return Cel.call(map.cel(), "map", "key", "key");
+    }
+
+    /** Tests whether a list has a value. For the keys of a map, the map itself is tested. */
+    static String isElement(String value, Term list) {
+        return Cel.compare(
+                value,
+                "in",
+                CelSyntax.isPrimary(list.cel()) ? list.cel().replaceFirst("\\.map\\(key, key\\)$", "") : list.cel());
+    }
+
+    private static Term contains(Term subject, Term search) {
+        return Term.of(
+                search.test(
+                        value -> Cel.any(
+                                subject.ifKind(
+                                        Kind.STRING,
+                                        text -> value.ifKind(
+                                                Kind.STRING, part -> Cel.call(text.cel(), "contains", part.cel()))),
+                                subject.ifKind(Kind.LIST, list -> isElement(value.cel(), list))),
+                        Cel.FALSE),
+                Kind.BOOL);
+    }
+
+    private static Term items(Term map, String key, String value) {
+        Loop loop = new Loop(sort(Term.of(keys(map), Shape.listOf(Shape.of(Kind.NAME)))));
+        Term entry = Term.map(List.of(
+                Map.entry(Term.constant(key), loop.element()),
+                Map.entry(Term.constant(value), map.field(loop.element()).assumed())));
+        return Term.of(
+                loop.map(Cel.TRUE, entry.cel()),
+                Shape.listOf(entry.shape().requiring(key).requiring(value)));
+    }
+
+    private static Term labelMatch(Term selector, Term labels) {
+        Loop keys = Loop.overKeys(selector);
+        return Term.of(
+                keys.all(JmesPath.equal(
+                        labels.field(keys.element()),
+                        selector.field(keys.element()).assumed())),
+                Kind.BOOL);
+    }
+
+    private static Term sort(Term list) {
+        return Term.of("dyn(" + list.cel() + ").sort()", list.shape());
+    }
+
+    private Term extreme(Term list) {
+        return Term.of(Cel.call("dyn(" + list.cel() + ")", name), list.shape().element())
+                .presentIf(list.truthy());
+    }
+
+    private Term notNull() {
+        Term first = nullable();
+        return used.size() == arguments.size() ? first : Term.choice(first.present(), first.assumed(), notNull());
+    }
+
+    private static Term toArray(Term value) {
+        Term list = Loop.asList(value.assumed());
+        return value.present().equals(Cel.TRUE)
+                ? list
+                : Term.of(
+                        Cel.conditional(value.present(), list.cel(), "[dyn(null)]"),
+                        Shape.listOf(list.shape().element().with(Shape.Presence.NULLABLE)));
+    }
+
+    private static Term toNumber(Term value) {
+        return value.kind() == Kind.NUMBER
+                ? value
+                : Term.of("double(" + value.cel() + ")", Kind.NUMBER)
+                        .presentIf(value.test(each -> Amounts.isNumber(each.text()), Cel.FALSE));
+    }
+
+    private Term arithmetic(String operator) {
+        Term left = next(Kind.NUMBER);
+        Term right = next(Kind.NUMBER);
+        if (left.kind().or(right.kind()) != Kind.NUMBER) {
+            throw unsupported("is supported only for fields that are known to be numbers");
+        }
+        boolean integers = Stream.of(left, right).allMatch(each -> each.cel().matches("-?\\d+|.*\\.size\\(\\)"));
+        return Term.of(
+                integers
+                        ? Cel.compare(left.cel(), operator, right.cel())
+                        : "double(%s) %s double(%s)".formatted(left.cel(), operator, right.cel()),
+                Kind.NUMBER);
+    }
+
+    /** Returns the kind of a string that is derived from another one. */
+    private static Kind partOf(Term text) {
+        return Wildcards.canOccurIn(text) ? Kind.STRING : Kind.LITERAL;
+    }
+
+    private static Term changeCase(Term text, String function) {
+        return Term.of(Cel.call(text.cel(), function), partOf(text));
+    }
+
+    private static Term join(String separator, Term list) {
+        return Term.of(Cel.call(list.cel(), "join", separator), Kind.STRING);
+    }
+
+    private static Term split(Term text, String separator) {
+        return Term.of(Cel.call(text.cel(), "split", separator), Shape.listOf(Shape.of(partOf(text))));
+    }
+
+    private static Term trimPrefix(Term text, String prefix) {
+        return Term.of(
+                Cel.conditional(
+                        Cel.call(text.cel(), "startsWith", prefix),
+                        Cel.call(text.cel(), "substring", Cel.call(prefix, "size")),
+                        text.cel()),
+                partOf(text));
+    }
+
+    private static Term truncate(Term text, String length) {
+        return Term.of(
+                Cel.conditional(
+                        Cel.compare(Cel.call(text.cel(), "size"), ">", length),
+                        Cel.call(text.cel(), "substring", "0", length),
+                        text.cel()),
+                partOf(text));
+    }
+
+    private static Term regexMatch(String regex, Term value) {
+        return Term.of(Cel.call(value.text().cel(), "matches", regex), Kind.BOOL);
+    }
+
+    private static Term patternMatch(Term pattern, Term value) {
+        return Term.of(Wildcards.matches(value.text(), pattern), Kind.BOOL);
+    }
+
+    /** CEL can find a match, but not its position or groups. A last group that copies the rest of the text needs neither. */
+    private Term replacePrefix(String regex, String text, String replacement) {
+        boolean expands = !name.endsWith("literal");
+        String structure = regex.replaceAll("\\\\.", "x")
+                .replaceAll("\\[\\^?]?[^]]*]", "x")
+                .replaceAll("[^()|?:]", "x");
+        long groups =
+                structure.replace("(?:", "").chars().filter(each -> each == '(').count();
+        String prefix = regex.replaceFirst("(?<!\\\\)\\(\\.\\*\\)\\$?$", "");
+        for (String reference : List.of("$" + groups, "${" + groups + "}")) {
+            if (expands && !prefix.equals(regex) && replacement.endsWith(reference)) {
+                return replacePrefix(prefix, text, replacement.substring(0, replacement.length() - reference.length()));
+            }
+        }
+        if (!regex.startsWith("^")
+                || CelSyntax.outline(structure).contains("|")
+                || (expands && replacement.contains("$"))) {
+            throw unsupported("is supported only to replace the start of a string by a constant");
+        }
+        String rest = Cel.call(text, "substring", Cel.call(text, "find", Cel.string(regex)) + ".size()");
+        return Term.of(
+                Cel.conditional(
+                        Cel.call(text, "matches", Cel.string(regex)), Cel.string(replacement) + " + " + rest, text),
+                Kind.STRING);
+    }
+}

@@ -1,0 +1,143 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import io.davit.kinds.codec.YamlBody;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Translates Kyverno's {@code patchesJson6902}. Unlike RFC 6902, {@code add} creates missing parents, and {@code
+ * remove} ignores a missing value.
+ */
+final class JsonPatches {
+
+    private static final Pattern QUOTED_VARIABLE = Pattern.compile("(?<=['\"])__variable\\d+__(?=['\"])");
+
+    private final Scope scope;
+    private final MutateRule.@Nullable Iteration iteration;
+    private final Template template;
+    private final List<Patch> patches = new ArrayList<>();
+
+    /** The paths that earlier operations have set or removed, and the lists whose elements they have shifted. */
+    private final Set<String> replaced = new HashSet<>();
+
+    private final Set<String> shifted = new HashSet<>();
+
+    JsonPatches(Scope scope, MutateRule.@Nullable Iteration iteration) {
+        this.scope = scope;
+        this.iteration = iteration;
+        this.template = new Template(scope);
+    }
+
+    List<Patch> translate(JsonNode text) {
+        // Kyverno substitutes variables before it parses the YAML, so quotes turn any value into a string.
+        String masked = QUOTED_VARIABLE
+                .matcher(template.mask(text.asString("")))
+                .replaceAll(
+                        each -> template.placeholder(template.term(each.group()).text()));
+        JsonNode operations;
+        try {
+            operations = YamlBody.read(masked.getBytes(StandardCharsets.UTF_8)).root();
+        } catch (YamlBody.InvalidYamlException e) {
+            throw new NotConvertibleException("patchesJson6902 is not valid YAML: " + e.message());
+        }
+        if (!operations.isArray()) {
+            throw new NotConvertibleException("patchesJson6902 must be a string that contains a list of operations");
+        }
+        operations.forEach(this::operation);
+        return patches;
+    }
+
+    private void operation(JsonNode operation) {
+        String op = operation.path("op").asString("");
+        String path = operation.path("path").asString("");
+        if (!op.matches("add|replace|remove") || !path.startsWith("/")) {
+            throw new NotConvertibleException(
+                    "patchesJson6902 is supported only with add, replace and remove, and paths that start with /");
+        }
+        List<Term> segments =
+                Stream.of(path.substring(1).split("/", -1)).map(this::segment).toList();
+        Location parent = Location.root(scope.object());
+        Location target = parent;
+        boolean stale = false;
+        boolean isElement = false;
+        for (Term segment : segments) {
+            if (stale) {
+                throw dependent();
+            }
+            parent = target;
+            isElement = parent.value().kind() != Kind.MAP && isIndex(segment);
+            Patch creation = parent.createIfAbsent(isElement ? Cel.EMPTY : "{}");
+            if (op.equals("add") && !replaced.contains(parent.path()) && !patches.contains(creation)) {
+                patches.add(creation);
+            }
+            stale = replaced.contains(parent.path()) || shifted.contains(parent.path());
+            target = isElement ? element(parent, segment) : parent.field(segment.text());
+        }
+        if (!op.equals("add") && (stale || replaced.contains(target.path()) || shifted.contains(target.path()))) {
+            throw dependent();
+        }
+        if (op.equals("remove")) {
+            requireDistinctRemovals(target, segments.getLast(), isElement);
+            patches.add(target.removeIfPresent());
+        } else {
+            Term value = Template.tree(operation.path("value"), template::term).orFailure();
+            // Kubernetes would replace a missing field, but Kyverno reports an error.
+            patches.add(target.write(
+                    op,
+                    Cel.failingUnless(
+                            op.equals("add") ? Cel.TRUE : target.value().present(),
+                            value.present().equals(Cel.TRUE) ? value.cel() : value.dynamic())));
+            replaced.add(target.path());
+        }
+        if (op.equals("remove") || (isElement && op.equals("add"))) {
+            shifted.add(isElement ? parent.path() : target.path());
+        }
+    }
+
+    private static NotConvertibleException dependent() {
+        return new NotConvertibleException(
+                "an operation of patchesJson6902 depends on an earlier one; use separate rules");
+    }
+
+    private void requireDistinctRemovals(Location target, Term last, boolean isElement) {
+        if (iteration != null
+                && (!iteration.loop().isUsedBy(target.path())
+                        || (isElement && iteration.loop().isUsedBy(last.cel()) && !iteration.descending()))) {
+            throw new NotConvertibleException(
+                    "a foreach must remove a different path for each element, and list elements with order: Descending");
+        }
+    }
+
+    private Term segment(String masked) {
+        Term segment = template.term(masked.replace("~1", "/").replace("~0", "~"));
+        if (template.variablesIn(masked).stream().anyMatch(Wildcards::canOccurIn)) {
+            throw new NotConvertibleException(
+                    "a variable in a path of patchesJson6902 must be an index, a name or a label value");
+        }
+        return segment;
+    }
+
+    private static boolean isIndex(Term segment) {
+        return segment.kind() == Kind.NUMBER
+                || (segment.constantText() instanceof String text && text.matches("-|-?\\d{1,9}"));
+    }
+
+    private Location element(Location list, Term index) {
+        if (iteration != null
+                && index.cel().equals(iteration.loop().index().cel())
+                && iteration.loop().isOver(list.value())) {
+            return list.element(index, iteration.loop().element());
+        }
+        String text = index.constantText();
+        return list.element(
+                index, "-".equals(text) ? Term.MISSING : list.value().element(text == null ? index.cel() : text));
+    }
+}

@@ -1,0 +1,114 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Replaces the calls of Kyverno's own CEL libraries, and leaves the rest of an expression as its author wrote it.
+ *
+ * @see <a href="https://kyverno.io/docs/policy-types/cel-libraries/">CEL Libraries</a>
+ */
+final class KyvernoLibraries {
+
+    private static final Pattern CALL = Pattern.compile(
+            "(?<![\\w.])((?:resource|image|http|globalContext)\\s*\\.[A-Z]\\w+|parseServiceAccount|parseImageReference|image)\\s*\\(");
+    private static final Pattern IMAGE_METHOD = Pattern.compile("\\.(?:" + ImageReferences.METHODS + ")(\\(\\))");
+    private static final Pattern MEMBER = Pattern.compile("\\s*\\.(\\w+)(\\(\\))?");
+    private static final Pattern STRING = Pattern.compile("(['\"])([\\w./-]*)\\1");
+
+    private final PolicyDraft draft;
+    private final KindResolver kinds;
+
+    KyvernoLibraries(PolicyDraft draft, KindResolver kinds) {
+        this.draft = draft;
+        this.kinds = kinds;
+    }
+
+    /** Rewrites all expressions in a spec. */
+    void rewrite(JsonNode node) {
+        for (String field : List.of("expression", "messageExpression", "valueExpression")) {
+            if (node instanceof ObjectNode object && object.path(field).isString()) {
+                object.put(field, rewritten(object.path(field).asString()));
+            }
+        }
+        node.forEach(this::rewrite);
+    }
+
+    private String rewritten(String source) {
+        String text = source;
+        // From the end, so that arguments are rewritten first and earlier positions stay valid.
+        for (MatchResult call :
+                CALL.matcher(CelSyntax.code(source)).results().toList().reversed()) {
+            String tail = text.substring(call.end() - 1);
+            int close = CelSyntax.outline(tail).indexOf(')');
+            if (close > 0) {
+                text = text.substring(0, call.start())
+                        + replacement(
+                                call.group(1).replaceAll("\\s", ""),
+                                CelSyntax.split(tail.substring(1, close), ","),
+                                tail.substring(close + 1));
+            }
+        }
+        // An image that is stored in a variable or a list has become a map.
+        for (MatchResult call :
+                IMAGE_METHOD.matcher(CelSyntax.code(text)).results().toList().reversed()) {
+            text = text.substring(0, call.start(1)) + text.substring(call.end());
+        }
+        return text;
+    }
+
+    /** Returns the replacement for a call and the text that follows it. */
+    private String replacement(String function, List<String> arguments, String rest) {
+        Matcher next = MEMBER.matcher(rest);
+        String member = next.lookingAt() ? next.group(1) : "";
+        String afterMember = member.isEmpty() ? rest : rest.substring(next.end());
+        String first = Cel.operand(arguments.getFirst());
+        return switch (function + "/" + arguments.size()) {
+            case "resource.Get/4" ->
+                lookup(arguments).get(argument(arguments.get(3))).cel() + rest;
+            case "resource.List/3" -> {
+                Term items = lookup(arguments).list();
+                yield member.equals("items")
+                        ? items.dynamic() + afterMember
+                        : Term.wrapping("items", items).dynamic() + rest;
+            }
+            case "parseServiceAccount/1" ->
+                member.matches("Name|Namespace")
+                        ? Cel.grouped(serviceAccount(first, member.equals("Name"))) + afterMember
+                        : "{'Name': " + serviceAccount(first, true) + ", 'Namespace': " + serviceAccount(first, false)
+                                + "}" + rest;
+            case "image/1", "parseImageReference/1" ->
+                ImageReferences.method(first, member)
+                        .map(each -> Cel.operand(each) + afterMember)
+                        .orElseGet(() -> ImageReferences.parts(first) + rest);
+            default ->
+                throw new NotConvertibleException(
+                        "this call of Kyverno's CEL function " + function + " is not supported");
+        };
+    }
+
+    private ObjectLookup lookup(List<String> arguments) {
+        String apiVersion = argument(arguments.get(0)).constantText();
+        String resource = argument(arguments.get(1)).constantText();
+        if (apiVersion == null || resource == null) {
+            throw new NotConvertibleException(
+                    "resource.Get and resource.List need a constant API version and resource");
+        }
+        return new ObjectLookup(draft, kinds.served(apiVersion, resource), argument(arguments.get(2)));
+    }
+
+    private static Term argument(String cel) {
+        Matcher string = STRING.matcher(cel);
+        return string.matches() ? Term.constant(string.group(2)) : Term.of(Cel.operand(cel), Kind.NAME);
+    }
+
+    /** Returns the name or the namespace in a service account's user name, and the empty string for other users. */
+    static String serviceAccount(String user, boolean name) {
+        return "%s.matches('^system:serviceaccount:.*:') ? %s.split(':')[%d] : ''".formatted(user, user, name ? 3 : 2);
+    }
+}

@@ -1,0 +1,154 @@
+package io.davit.admission.migration;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Translates a Kyverno mutate rule into JSON Patch mutations. Apply configurations would order lists differently, and
+ * can neither remove a field nor replace an atomic list.
+ *
+ * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/mutate/">Mutate Rules</a>
+ */
+final class MutateRule {
+
+    private static final String MERGE = "patchStrategicMerge";
+    private static final String JSON_PATCH = "patchesJson6902";
+    private static final String FOREACH = "foreach";
+    private static final String PRECONDITIONS = "preconditions";
+    private static final List<String> TYPES = List.of(MERGE, JSON_PATCH, FOREACH);
+
+    /**
+     * A {@code foreach} declaration.
+     *
+     * @param selected the preconditions for an element
+     */
+    record Iteration(Loop loop, String selected, boolean descending) {}
+
+    private MutateRule() {}
+
+    static void translate(JsonNode rule, Scope scope) {
+        JsonNode mutate = rule.path("mutate");
+        if (Fields.isSet(mutate.path("targets"))) {
+            throw new NotConvertibleException(
+                    "with mutate.targets, it changes existing objects; write an operator instead");
+        }
+        Fields.allowOnly(mutate, "mutate", MERGE, JSON_PATCH, FOREACH, "mutateExistingOnPolicyUpdate");
+        PolicyDraft draft = scope.draft();
+        draft.condition(
+                PRECONDITIONS, Condition.of(rule.path(PRECONDITIONS), scope).orFailure());
+        switch (Fields.oneOf(mutate, TYPES)) {
+            case MERGE -> {
+                StrategicMerge.Result result = new StrategicMerge(scope, null).translate(mutate.path(MERGE));
+                draft.condition("anchors", result.condition());
+                add(result.patches(), draft);
+            }
+            case JSON_PATCH -> add(new JsonPatches(scope, null).translate(mutate.path(JSON_PATCH)), draft);
+            default -> steps(Fields.list(mutate, FOREACH), scope);
+        }
+    }
+
+    /**
+     * Each declaration sees the changes of the earlier ones, but the context does not. Variables are evaluated again
+     * for each mutation, so independent declarations share one.
+     */
+    private static void steps(List<JsonNode> declarations, Scope scope) {
+        PolicyDraft draft = scope.draft();
+        List<Patch> applied = new ArrayList<>();
+        List<Patch> pending = new ArrayList<>();
+        for (JsonNode each : declarations) {
+            List<Patch> patches = forEach(each, scope);
+            String expression = Patch.expression(patches);
+            if (dependsOn(expression, pending)) {
+                add(pending, draft);
+                applied.addAll(pending);
+                pending.clear();
+            }
+            if (DraftVariables.referencesIn(expression).stream()
+                    .anyMatch(variable -> dependsOn(draft.variables().inlined(variable, draft.spec()), applied))) {
+                throw new NotConvertibleException(
+                        "a foreach declaration reads a variable whose source an earlier one changes");
+            }
+            pending.addAll(patches);
+        }
+        add(pending, draft);
+    }
+
+    private static boolean dependsOn(String expression, List<Patch> patches) {
+        return patches.stream().anyMatch(each -> CelSyntax.mentions(expression, each.region()));
+    }
+
+    private static void add(List<Patch> patches, PolicyDraft draft) {
+        String expression = Patch.expression(patches);
+        if (expression.equals(Cel.EMPTY)) {
+            throw new NotConvertibleException("its patch never changes anything");
+        }
+        draft.spec()
+                .withArrayProperty("mutations")
+                .addObject()
+                .put("patchType", "JSONPatch")
+                .putObject("jsonPatch")
+                .put("expression", CelLayout.of(expression));
+    }
+
+    private static List<Patch> forEach(JsonNode declaration, Scope outer) {
+        Fields.allowOnly(declaration, FOREACH, "list", "order", "context", PRECONDITIONS, MERGE, JSON_PATCH, FOREACH);
+        String type = Fields.oneOf(declaration, TYPES);
+        Term list = ValidateRule.list(declaration, outer).strict();
+        Loop loop = new Loop(Loop.asList(list));
+        Scope scope = ContextEntries.addTo(outer.inside(loop), declaration);
+        boolean descending = declaration
+                .path("order")
+                .asString(type.equals(MERGE) ? "Descending" : "")
+                .equals("Descending");
+        String selected = Cel.all(
+                loop.element().present(),
+                Condition.of(declaration.path(PRECONDITIONS), scope).orFailure());
+        Iteration iteration = new Iteration(loop, selected, descending);
+        List<Patch> patches;
+        if (type.equals(MERGE)) {
+            if (outer.depth() > 0 || !descending) {
+                throw new NotConvertibleException(MERGE + " is not supported in a nested or ascending foreach");
+            }
+            StrategicMerge.Result result = new StrategicMerge(scope, iteration).translate(declaration.path(MERGE));
+            if (!result.condition().equals(Cel.TRUE)) {
+                throw new NotConvertibleException(
+                        "in a foreach, conditional anchors are supported only in lists; use preconditions");
+            }
+            patches = result.patches();
+        } else if (type.equals(JSON_PATCH)) {
+            patches = new JsonPatches(scope, iteration).translate(declaration.path(JSON_PATCH));
+        } else if (Fields.list(declaration, FOREACH).size() == 1) {
+            patches = forEach(declaration.path(FOREACH).path(0), scope);
+        } else {
+            throw new NotConvertibleException("a nested foreach is supported only with one declaration");
+        }
+        return repeated(patches, iteration, type.equals(MERGE));
+    }
+
+    /** All operations are computed from the unchanged object, so those that must not repeat are taken out of the loop. */
+    private static List<Patch> repeated(List<Patch> patches, Iteration iteration, boolean idempotent) {
+        Loop loop = iteration.loop;
+        List<Patch> before = new ArrayList<>();
+        List<Patch> body = new ArrayList<>();
+        List<Patch> after = new ArrayList<>();
+        for (Patch each : patches) {
+            boolean varies = loop.isUsedBy(each.condition());
+            if (loop.isUsedBy(each.operations())
+                    || !(each.effect() == Patch.Effect.PREPARE || (idempotent && !varies))) {
+                body.add(each);
+            } else {
+                String condition = varies
+                        ? loop.exists(Cel.all(iteration.selected, each.condition()))
+                        : Cel.all(each.condition(), loop.exists(iteration.selected));
+                (each.effect() == Patch.Effect.REORDER ? after : before)
+                        .add(new Patch(condition, each.operations(), each.effect(), each.region()));
+            }
+        }
+        boolean ordered = !idempotent || body.stream().anyMatch(each -> each.effect() == Patch.Effect.WRITE);
+        return Stream.of(before, Patch.repeated(body, loop, iteration.selected, iteration.descending && ordered), after)
+                .flatMap(List::stream)
+                .toList();
+    }
+}

@@ -1,0 +1,172 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Translates Kyverno's {@code pattern}.
+ *
+ * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/validate/#patterns">Patterns</a>
+ */
+final class ObjectPattern {
+
+    private final Template template;
+
+    /**
+     * A value passes a pattern, is skipped because of a conditional anchor, or fails.
+     *
+     * @param admitted a short form of "passed or skipped"
+     */
+    record Match(String passed, String skipped, String admitted) {
+
+        static final Match PASS = of(Cel.TRUE);
+        static final Match FAIL = of(Cel.FALSE);
+
+        static Match of(String passed) {
+            return new Match(passed, Cel.FALSE, passed);
+        }
+
+        static Match skippedUnless(String condition) {
+            return new Match(condition, Cel.not(condition), Cel.TRUE);
+        }
+
+        /** The first part that does not pass decides. */
+        Match then(Match next) {
+            String continues = admitted.equals(Cel.TRUE) ? Cel.TRUE : passed;
+            return new Match(
+                    Cel.all(passed, next.passed),
+                    Cel.any(skipped, Cel.all(continues, next.skipped)),
+                    next.admitted.equals(Cel.TRUE) ? admitted : Cel.any(skipped, Cel.all(admitted, next.admitted)));
+        }
+
+        Match onlyIf(String condition, Match otherwise) {
+            return new Match(
+                    Cel.choose(condition, passed, otherwise.passed),
+                    Cel.choose(condition, skipped, otherwise.skipped),
+                    Cel.choose(condition, admitted, otherwise.admitted));
+        }
+    }
+
+    ObjectPattern(Template template) {
+        this.template = template;
+    }
+
+    /** Matches a value that must be present. */
+    Match match(Term value, JsonNode pattern) {
+        return match(value, pattern, "", Match.FAIL);
+    }
+
+    private Match match(Term value, JsonNode pattern, String path, Match ifAbsent) {
+        if (value.present().equals(Cel.FALSE)) {
+            return ifAbsent;
+        }
+        if (!pattern.isContainer()) {
+            return Match.of(value.test(each -> ScalarPattern.test(each, pattern, template), ifAbsent.passed));
+        }
+        if (value.kind() != Kind.ANY && value.kind() != (pattern.isArray() ? Kind.LIST : Kind.MAP)) {
+            return Match.FAIL.onlyIf(value.present(), ifAbsent);
+        }
+        Function<Term, Match> content = each -> pattern.isArray() ? list(each, pattern) : map(each, pattern, path);
+        // The test for presence is redundant if an empty value has the same result.
+        return content.apply(Term.MISSING).equals(ifAbsent)
+                ? content.apply(value)
+                : content.apply(value.assumed()).onlyIf(value.present(), ifAbsent);
+    }
+
+    /** Only the first element of the pattern counts. The list is skipped if all of its elements are. */
+    private Match list(Term list, JsonNode pattern) {
+        if (pattern.isEmpty() || pattern.path(0).isArray()) {
+            throw new NotConvertibleException("a pattern has an empty or nested list");
+        }
+        if (list.present().equals(Cel.FALSE)) {
+            return Match.PASS;
+        }
+        Loop loop = new Loop(list);
+        Match element = match(loop.element(), pattern.path(0));
+        String admitted = loop.all(element.admitted);
+        String skipped = element.skipped.equals(Cel.FALSE)
+                ? Cel.FALSE
+                : Cel.all(loop.exists(Cel.TRUE), loop.all(element.skipped));
+        return new Match(Cel.all(admitted, Cel.not(skipped)), skipped, admitted);
+    }
+
+    private Match map(Term map, JsonNode pattern, String path) {
+        boolean hasWildcardKeys = path.endsWith("/metadata/labels") || path.endsWith("/metadata/annotations");
+        return evaluationOrder(pattern).reversed().stream()
+                .map(key -> {
+                    Anchor anchor = Anchor.of(template.mask(key));
+                    Term name = template.term(anchor.field()).text();
+                    return hasWildcardKeys && Wildcards.canOccurIn(name)
+                            ? wildcardField(map, name, anchor, pattern.path(key))
+                            : field(map.field(name), anchor, pattern.path(key), path + "/" + anchor.field());
+                })
+                .reduce(Match.PASS, (rest, first) -> first.then(rest));
+    }
+
+    /** Kyverno's order matters only if a part can be skipped. Otherwise the author's order is kept. */
+    private static List<String> evaluationOrder(JsonNode pattern) {
+        if (!Anchor.occursIn(pattern, Anchor.Type.CONDITIONAL) && !Anchor.occursIn(pattern, Anchor.Type.GLOBAL)) {
+            return List.copyOf(pattern.propertyNames());
+        }
+        List<String> anchors = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        for (String key : new TreeSet<>(pattern.propertyNames())) {
+            switch (Anchor.of(key).type()) {
+                case GLOBAL -> others.addFirst(key);
+                case NONE -> others.add(Anchor.occursIn(pattern.path(key)) ? 0 : others.size(), key);
+                default -> anchors.add(key);
+            }
+        }
+        anchors.addAll(others);
+        return anchors;
+    }
+
+    private Match field(Term value, Anchor anchor, JsonNode pattern, String path) {
+        return switch (anchor.type()) {
+            case NONE ->
+                pattern.asString("").equals("*")
+                        ? Match.of(value.present())
+                        : match(
+                                value,
+                                pattern,
+                                path,
+                                pattern.isContainer()
+                                        ? Match.FAIL
+                                        : Match.of(ScalarPattern.test(Term.NULL, pattern, template)));
+            case EQUALITY -> match(value, pattern, path, Match.PASS);
+            case NEGATION -> Match.of(Cel.not(value.present()));
+            case CONDITIONAL -> Match.skippedUnless(match(value, pattern, path, Match.FAIL).passed);
+            case GLOBAL -> Match.skippedUnless(match(value, pattern, path, Match.PASS).passed);
+            case EXISTENCE -> {
+                if (!pattern.isArray() || !pattern.valueStream().allMatch(JsonNode::isObject)) {
+                    throw new NotConvertibleException("^(" + anchor.field() + ") must be a list of objects");
+                }
+                yield Match.of(value.test(
+                        list -> Cel.all(pattern.valueStream()
+                                .map(each -> Loop.anyOf(list, element -> match(element, each).passed))
+                                .toList()),
+                        Cel.TRUE));
+            }
+            case ADD_IF_ABSENT ->
+                throw new NotConvertibleException("+(" + anchor.field() + ") is not valid in a pattern");
+        };
+    }
+
+    /** Kyverno tests one matching key at random. This tests all of them, and has the strictest of those results. */
+    private Match wildcardField(Term map, Term name, Anchor anchor, JsonNode pattern) {
+        Loop keys = Loop.overKeys(map);
+        String selected = Wildcards.matches(keys.element(), name);
+        Match each = field(map.assumed().field(keys.element()).assumed(), anchor, pattern, "");
+        Match none = field(Term.MISSING, anchor, pattern, "");
+        if (anchor.type() == Anchor.Type.CONDITIONAL || anchor.type() == Anchor.Type.GLOBAL) {
+            return Match.skippedUnless(Cel.any(
+                    keys.exists(Cel.all(selected, each.passed)), Cel.all(none.passed, Cel.not(keys.exists(selected)))));
+        }
+        return Match.of(
+                Cel.all(Cel.any(none.passed, keys.exists(selected)), keys.all(Cel.implies(selected, each.passed))));
+    }
+}

@@ -1,0 +1,108 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.KindResolver.Target;
+import io.davit.admission.migration.Shape.Kind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The variables that a part of a Kyverno rule can read.
+ *
+ * @param bound the context entries and loop variables
+ * @param depth the number of enclosing {@code foreach} declarations
+ * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/variables/">Variables</a>
+ */
+record Scope(
+        PolicyDraft draft,
+        KindResolver kinds,
+        List<Target> targets,
+        List<String> operations,
+        Map<String, Term> bound,
+        int depth) {
+
+    static final String OPERATION = "request.operation";
+    static final String NAMESPACE = "request.namespace";
+    static final String OBJECT = "request.object";
+    static final String DELETE = "DELETE";
+
+    /** Returns the object of a request that is not a deletion. */
+    Term object() {
+        Shape shape = Shape.union(targets.stream().map(kinds::shape));
+        Shape metadata = shape.field("metadata");
+        if (!draft.mutates()) {
+            // The API server generates a name between mutation and validation.
+            metadata = metadata.requiring("name");
+        }
+        return Term.of(
+                "object", shape.withField("metadata", isNamespaced() ? metadata.requiring("namespace") : metadata));
+    }
+
+    boolean isNamespaced() {
+        return targets.stream().allMatch(Target::namespaced);
+    }
+
+    Term variable(String name) {
+        Term term = bound.get(name);
+        if (term != null) {
+            return term;
+        }
+        Term request = Term.of("request", Shape.of(Kind.MAP, _ -> Shape.of(Kind.NAME)));
+        return switch (name) {
+            case OBJECT -> object().presentIf(operations.contains(DELETE) ? "object != null" : Cel.TRUE);
+            case "request.oldObject" ->
+                object().named("oldObject")
+                        .presentIf(Set.of("UPDATE", DELETE).containsAll(operations) ? Cel.TRUE : "oldObject != null");
+            case OPERATION -> Term.of(name, Kind.NAME);
+            case NAMESPACE -> isNamespaced() ? Term.of(name, Kind.NAME) : request.field("namespace");
+            case "request.name", "request.subResource", "request.requestSubResource" ->
+                request.field(name.substring(name.indexOf('.') + 1));
+            case "request.kind", "request.resource", "request.requestKind", "request.requestResource" ->
+                request.named(name);
+            case "request.dryRun" -> Term.of(name, Kind.BOOL);
+            case "request.userInfo" ->
+                Term.of(
+                        name,
+                        request.shape()
+                                .requiring("username")
+                                .withField("groups", Shape.listOf(Shape.of(Kind.NAME)))
+                                .withField("extra", Shape.of(Kind.MAP, _ -> Shape.listOf(Shape.of(Kind.STRING)))));
+            case "serviceAccountName", "serviceAccountNamespace" ->
+                Term.of(
+                        draft.variables()
+                                .declare(
+                                        name,
+                                        KyvernoLibraries.serviceAccount(
+                                                "request.userInfo.username", name.endsWith("Name"))),
+                        Kind.NAME);
+            case "request.roles", "request.clusterRoles" ->
+                UserRoles.variable(name.substring(name.indexOf('.') + 1), draft, kinds);
+            case "images" -> ImageReferences.variable(this);
+            default -> throw new NotConvertibleException("the variable " + name + " is not defined or not supported");
+        };
+    }
+
+    /** Between double braces, and only there, {@code request.object} is the old object of a deletion. */
+    Scope inVariable() {
+        return operations.contains(DELETE)
+                ? with(
+                        OBJECT,
+                        object().named(draft.variables().declare("resource", "object != null ? object : oldObject")))
+                : this;
+    }
+
+    Scope with(String name, Term value) {
+        Map<String, Term> all = new HashMap<>(bound);
+        all.put(name, value);
+        return new Scope(draft, kinds, targets, operations, all, depth);
+    }
+
+    Scope inside(Loop loop) {
+        return new Scope(draft, kinds, targets, operations, bound, depth + 1)
+                .with("element", loop.element().assumed())
+                .with("element" + depth, loop.element().assumed())
+                .with("elementIndex", loop.index())
+                .with("elementIndex" + depth, loop.index());
+    }
+}

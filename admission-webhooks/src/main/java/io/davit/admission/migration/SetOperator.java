@@ -1,0 +1,143 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The operators of Kyverno's conditions that test membership. Elements are compared as strings, and wildcards count on
+ * both sides, so that the verb {@code *} of a Role is in {@code [get, list]}.
+ */
+enum SetOperator {
+    ANY_IN(false, false),
+    ALL_IN(true, false),
+    ANY_NOT_IN(true, true),
+    ALL_NOT_IN(false, true);
+
+    private final boolean everyKey;
+    private final boolean negated;
+
+    /** Each operator tests that one key or every key is a member, or is the negation of that. */
+    SetOperator(boolean everyKey, boolean negated) {
+        this.everyKey = everyKey;
+        this.negated = negated;
+    }
+
+    String test(Term key, Term value) {
+        if (key.kind() == Kind.MAP) {
+            return Cel.FALSE;
+        }
+        if (value.kind() == Kind.NUMBER || value.kind() == Kind.BOOL) {
+            throw new NotConvertibleException("the value of a set operator must be a list or a string");
+        }
+        return Cel.any(
+                value.ifKind(Kind.LIST, list -> over(key, each -> inList(each, list))),
+                value.ifKind(Kind.STRING, text -> inString(key, text)));
+    }
+
+    /** {@code In} and {@code NotIn} ignore wildcards if the key is a list. */
+    String testDeprecated(Term key, Term value) {
+        if (value.kind() != Kind.LIST) {
+            throw new NotConvertibleException(
+                    "In and NotIn are supported only with a list as their value; use AllIn or AnyNotIn");
+        }
+        return Cel.choose(
+                key.ifKind(Kind.LIST, _ -> Cel.TRUE),
+                over(key, each -> JmesFunction.isElement(each.text().cel(), value)),
+                test(key, value));
+    }
+
+    private String over(Term key, Function<Term, String> isMember) {
+        Term keys = Loop.asList(key);
+        String result = everyKey ? Loop.allOf(keys, isMember) : Loop.anyOf(keys, isMember);
+        return negated ? Cel.not(result) : result;
+    }
+
+    private static String inList(Term element, Term list) {
+        if (list.cel().equals(Cel.EMPTY)) {
+            return Cel.FALSE;
+        }
+        Kind kind = list.shape().element().kind();
+        if (kind == element.kind() && (kind == Kind.NUMBER || kind == Kind.BOOL)) {
+            return element.test(each -> JmesFunction.isElement(each.cel(), list), Cel.FALSE);
+        }
+        Term key = element.text();
+        // Kyverno does not flatten nested lists, so their elements never match.
+        Optional<List<Term>> members = list.members()
+                .map(all -> all.stream()
+                        .filter(each -> !each.kind().isContainer())
+                        .map(Term::text)
+                        .toList());
+        Term values = members.map(Term::list).orElse(list);
+        boolean patterns = Wildcards.canOccurIn(new Loop(values).element());
+        String asPattern =
+                Wildcards.canOccurIn(key) ? Loop.anyOf(values, each -> Wildcards.matches(each.text(), key)) : Cel.FALSE;
+        if (!patterns && Wildcards.canOccurIn(key)) {
+            return asPattern;
+        }
+        if (members.isPresent() && members.orElseThrow().stream().allMatch(each -> each.constantText() != null)) {
+            return Cel.any(
+                    Wildcards.matchesAny(
+                            key,
+                            members.orElseThrow().stream()
+                                    .map(Term::constantText)
+                                    .filter(Objects::nonNull)
+                                    .toList()),
+                    asPattern);
+        }
+        return !patterns && kind.isString()
+                ? JmesFunction.isElement(key.cel(), values)
+                : Cel.any(Loop.anyOf(values, each -> Wildcards.matches(key, each.text())), asPattern);
+    }
+
+    /** A string is a range, a JSON array or a single element. */
+    private String inString(Term key, Term value) {
+        String text = value.constantText();
+        if (text == null) {
+            String isArray =
+                    value.kind() == Kind.STRING ? Cel.call(value.cel(), "trim") + ".startsWith('[')" : Cel.FALSE;
+            Term parsed = Term.of(
+                    Cel.call(value.cel(), "findAll", "'\"[^\"]*\"'") + ".map(quoted, quoted.replace('\"', ''))",
+                    Shape.listOf(Shape.of(Kind.STRING)));
+            return Cel.choose(isArray, inArray(key, parsed), inSingle(key, value));
+        }
+        if (ScalarPattern.isRange(text)) {
+            return key.kind() == Kind.LIST && negated
+                    ? over(key, each -> Cel.not(ScalarPattern.test(each, text.replaceFirst("-", "!-"), Term::constant)))
+                    : over(key, each -> ScalarPattern.test(each, text, Term::constant));
+        }
+        JsonNode json;
+        try {
+            json = Json.parse(text);
+        } catch (ApiException e) {
+            return inSingle(key, value);
+        }
+        if (json.isArray() && json.valueStream().allMatch(JsonNode::isString)) {
+            return inArray(key, Term.constant(json));
+        }
+        if (text.isBlank() || (!negated && key.kind().isString())) {
+            return inSingle(key, value);
+        }
+        throw new NotConvertibleException(
+                "the value '" + text + "' of a set operator is JSON, but not an array of strings");
+    }
+
+    private String inArray(Term key, Term array) {
+        return Cel.choose(
+                key.ifKind(Kind.LIST, _ -> Cel.TRUE),
+                over(key, each -> inList(each, array)),
+                over(key, each -> JmesFunction.isElement(each.text().cel(), array)));
+    }
+
+    private String inSingle(Term key, Term value) {
+        return Cel.choose(
+                key.ifKind(Kind.LIST, _ -> Cel.TRUE),
+                over(key, each -> inList(each, Term.list(List.of(value)))),
+                over(key, each -> Wildcards.matches(each.text(), value)));
+    }
+}

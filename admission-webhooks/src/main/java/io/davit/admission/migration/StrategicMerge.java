@@ -1,0 +1,338 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
+
+/**
+ * Translates Kyverno's {@code patchStrategicMerge}. As in Kustomize, the elements of a list that a patch adds or
+ * changes come first in the result.
+ *
+ * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/mutate/#strategic-merge-patch">Strategic Merge Patch</a>
+ */
+final class StrategicMerge {
+
+    private static final String NAME = "name";
+    private static final String NAME_ANCHOR = "(name)";
+
+    private final Scope scope;
+    private final MutateRule.@Nullable Iteration iteration;
+    private final Template template;
+
+    /** @param condition what the anchors require of the enclosing list element, or else of the object */
+    record Result(String condition, List<Patch> patches) {
+
+        static Result of(Patch... patches) {
+            return new Result(Cel.TRUE, List.of(patches));
+        }
+
+        Result and(Result other) {
+            return new Result(
+                    Cel.all(condition, other.condition),
+                    Stream.concat(patches.stream(), other.patches.stream()).toList());
+        }
+    }
+
+    StrategicMerge(Scope scope, MutateRule.@Nullable Iteration iteration) {
+        this.scope = scope;
+        this.iteration = iteration;
+        this.template = new Template(scope);
+    }
+
+    Result translate(JsonNode patch) {
+        if (!patch.isObject()) {
+            throw new NotConvertibleException("patchStrategicMerge must be an object");
+        }
+        return fields(Location.root(scope.object()), patch);
+    }
+
+    private Result fields(Location map, JsonNode patch) {
+        return patch.propertyStream()
+                .map(each -> field(map, each.getKey(), each.getValue()))
+                .reduce(Result.of(), Result::and);
+    }
+
+    private Result field(Location map, String key, JsonNode patch) {
+        Anchor anchor = Anchor.of(template.mask(key));
+        Location target = map.field(name(anchor));
+        return switch (anchor.type()) {
+            case NONE ->
+                patch.isObject() ? map(target, patch) : patch.isArray() ? list(target, patch) : scalar(target, patch);
+            case ADD_IF_ABSENT -> {
+                Term value = literal(patch);
+                requireOwnPath(target, value.cel());
+                yield Result.of(target.add(value.cel())
+                        .onlyIf(Cel.all(Cel.not(target.value().present()), value.present())));
+            }
+            case CONDITIONAL, GLOBAL -> {
+                if (patch.isContainer() && hasValues(patch)) {
+                    throw new NotConvertibleException(
+                            "the anchor " + key + " has fields that are both a condition and a patch");
+                }
+                JsonNode pattern = patch.isContainer() ? patch : StringNode.valueOf(patch.asString(""));
+                yield new Result(
+                        new ObjectPattern(template)
+                                .match(target.value(), pattern)
+                                .passed(),
+                        List.of());
+            }
+            default -> throw new NotConvertibleException("the anchor " + key + " is not valid in a patch");
+        };
+    }
+
+    private Term name(Anchor anchor) {
+        if (anchor.field().startsWith("$")) {
+            throw new NotConvertibleException("the directive " + anchor.field() + " is not supported here");
+        }
+        return template.term(anchor.field()).text();
+    }
+
+    /** Returns whether anything is left of a patch after Kyverno has removed its conditions and empty objects. */
+    private static boolean hasValues(JsonNode patch) {
+        if (patch.isArray()) {
+            return patch.isEmpty() || patch.valueStream().anyMatch(each -> !Anchor.occursIn(each) && hasValues(each));
+        }
+        return !patch.isObject()
+                || patch.propertyStream()
+                        .anyMatch(each -> each.getValue().isContainer()
+                                ? hasValues(each.getValue())
+                                : Set.of(Anchor.Type.NONE, Anchor.Type.ADD_IF_ABSENT)
+                                        .contains(Anchor.of(each.getKey()).type()));
+    }
+
+    /** Returns a value that is not merged with an existing one. */
+    private Term literal(JsonNode patch) {
+        if (patch.isArray()
+                ? Anchor.occursIn(patch)
+                : Anchor.occursIn(patch, Anchor.Type.CONDITIONAL) || Anchor.occursIn(patch, Anchor.Type.GLOBAL)) {
+            throw new NotConvertibleException("a value that is added as a whole has anchors");
+        }
+        if (!hasValues(patch)) {
+            return Term.NULL;
+        }
+        if (patch.isObject()) {
+            return Term.map(patch.propertyStream()
+                    .filter(each -> hasValues(each.getValue()))
+                    .map(each -> Map.entry(name(Anchor.of(template.mask(each.getKey()))), literal(each.getValue())))
+                    .toList());
+        }
+        return patch.isArray()
+                ? Term.list(patch.valueStream()
+                        .filter(StrategicMerge::hasValues)
+                        .map(this::literal)
+                        .toList())
+                : Template.of(patch, scope).orFailure();
+    }
+
+    private Result map(Location target, JsonNode patch) {
+        Result content = fields(target, patch);
+        boolean writes = content.patches.stream().anyMatch(each -> each.effect() == Patch.Effect.WRITE);
+        return writes ? Result.of(target.createIfAbsent("{}")).and(content) : content;
+    }
+
+    private Result scalar(Location target, JsonNode patch) {
+        Term value = literal(patch);
+        Kind kind = value.kind() == Kind.ANY ? target.value().kind() : value.kind();
+        if (kind.isContainer() || kind == Kind.ANY) {
+            throw new NotConvertibleException(
+                    "the variable " + patch + " can be an object or a list, which cannot be merged");
+        }
+        requireOwnPath(target, value.present());
+        return Result.of(
+                target.add(value.cel()).onlyIf(value.present()),
+                target.removeIfPresent().onlyIf(Cel.not(value.present())));
+    }
+
+    /** Rejects a change that differs between iterations and would have to see the earlier ones. */
+    private void requireOwnPath(Location target, String change) {
+        if (iteration != null
+                && iteration.loop().isUsedBy(change)
+                && target.pointer().stream().allMatch(each -> each.value() != null)) {
+            throw new NotConvertibleException("the iterations of a foreach depend on one another at " + target.path());
+        }
+    }
+
+    private Result list(Location list, JsonNode patch) {
+        if (Anchor.occursIn(patch, Anchor.Type.GLOBAL)) {
+            return global(list, patch);
+        }
+        JsonNode facts = list.value().shape().facts();
+        // Kyverno has the schemas of the built-in kinds only, and replaces the lists of all others.
+        boolean custom = scope.targets().stream().allMatch(scope.kinds()::isCustom);
+        if (!custom
+                && (list.value().kind() != Kind.LIST
+                        || scope.targets().stream()
+                                .anyMatch(each -> each.resource().equals(KindResolver.ALL)
+                                        || scope.kinds().isCustom(each)))) {
+            throw new NotConvertibleException("the matched kinds do not all have the list " + list.path());
+        }
+        if (custom || !facts.path("patchStrategy").toString().contains("merge")) {
+            Term value = literal(patch);
+            return Result.of(list.add(value.cel()).onlyIf(value.present()));
+        }
+        String key = facts.path("patchMergeKey").asString("");
+        if (facts.path("listMapKeys").size() > 1) {
+            throw new NotConvertibleException(
+                    "the list " + list.path() + " has several merge keys; use patchesJson6902");
+        }
+        if (Anchor.occursIn(patch)
+                || (patch.size() == 1 && isCurrent(list, patch.path(0).path(NAME)))) {
+            if (patch.size() != 1 || !key.equals(NAME) || !(patch.path(0) instanceof ObjectNode entry)) {
+                throw new NotConvertibleException(
+                        "anchors in " + list.path() + " need a single entry, and elements that are merged by name");
+            }
+            return update(list, entry);
+        }
+        Result result = key.isEmpty() ? mergeScalars(list, literal(patch)) : mergeEntries(list, patch, key);
+        requireOwnPath(list, result.patches.getFirst().operations());
+        return result;
+    }
+
+    /** An entry with a global anchor is only a condition, which one element must satisfy. */
+    private Result global(Location list, JsonNode patch) {
+        if (patch.size() != 1 || Anchor.occursIn(patch, Anchor.Type.CONDITIONAL)) {
+            throw new NotConvertibleException(
+                    "a global anchor in " + list.path() + " is combined with other entries or conditions");
+        }
+        Loop loop = new Loop(list.value());
+        String satisfied = loop.exists(fields(list.element(loop.index(), loop.element()), patch.path(0)).condition);
+        // Kyverno also accepts an empty list, which built-in kinds omit.
+        String empty = list.value().shape().facts().isEmpty()
+                ? list.value().test(each -> Cel.call(each.cel(), "size") + " == 0", Cel.FALSE)
+                : Cel.FALSE;
+        return new Result(Cel.any(satisfied, empty), List.of());
+    }
+
+    private static Result mergeScalars(Location list, Term values) {
+        Loop existing = new Loop(list.value());
+        return Result.of(list.add(Cel.concat(List.of(
+                values.cel(),
+                existing.filter(
+                        Cel.not(JmesFunction.isElement(existing.element().cel(), values)))))));
+    }
+
+    /** Puts the patch's elements first, as they are or with only their key, and then sets their other fields. */
+    private Result mergeEntries(Location list, JsonNode patch, String key) {
+        if (!patch.valueStream().allMatch(each -> each.hasNonNull(key))) {
+            throw new NotConvertibleException("each entry of " + list.path() + " needs the merge key " + key);
+        }
+        Loop existing = new Loop(list.value());
+        String ownKey = existing.element().field(key).cel();
+        List<String> first = new ArrayList<>();
+        Result content = Result.of();
+        for (JsonNode entry : patch) {
+            if (entry.deepCopy() instanceof ObjectNode others
+                    && !entry.path("$patch").asString("").equals("delete")) {
+                Term id = literal(others.remove(key));
+                Term element = Term.of(
+                                existing.filter(Cel.compare(ownKey, "==", id.cel())),
+                                list.value().shape())
+                        .element("0");
+                content =
+                        content.and(fields(list.element(Term.constant(String.valueOf(first.size())), element), others));
+                first.add(element.orElse("{" + Cel.string(key) + ": " + id.cel() + "}"));
+            }
+        }
+        Term keys = Term.list(
+                patch.valueStream().map(each -> literal(each.path(key))).toList());
+        return Result.of(list.add(Cel.concat(
+                        List.of(first.toString(), existing.filter(Cel.not(JmesFunction.isElement(ownKey, keys)))))))
+                .and(content);
+    }
+
+    /** Returns whether a name is that of the element of a foreach over this list. */
+    private boolean isCurrent(Location list, JsonNode name) {
+        return iteration != null && iteration.loop().isOver(list.value()) && isElementName(name);
+    }
+
+    private boolean isElementName(JsonNode name) {
+        return iteration != null
+                && Template.of(name, scope)
+                        .cel()
+                        .equals(iteration.loop().element().field(NAME).cel());
+    }
+
+    /** Changes the existing elements that satisfy an entry's anchors. */
+    private Result update(Location list, ObjectNode entry) {
+        requireOneDecision(entry);
+        JsonNode name = entry.path(Anchor.occursIn(entry) ? NAME_ANCHOR : NAME);
+        ObjectNode patch = entry.deepCopy().without(NAME);
+        boolean current = isCurrent(list, name);
+        if (current || name.asString("").matches("\\*|\\?\\*|\\*\\?")) {
+            patch.remove(NAME_ANCHOR);
+        }
+        Loop loop = current && iteration != null ? iteration.loop() : new Loop(list.value());
+        Result each = fields(list.element(loop.index(), loop.element()), patch);
+        // Kyverno drops an entry of which nothing is left, so its element keeps its position.
+        String changed = Cel.all(each.condition, remains(loop.element(), patch));
+        List<Patch> patches = new ArrayList<>();
+        if (current) {
+            patches.add(new Patch(each.condition, Patch.expression(each.patches), Patch.Effect.UPDATE, list.region()));
+        } else {
+            patches.addAll(Patch.repeated(each.patches, loop, each.condition, false));
+        }
+        if (iteration != null && (current || isElementName(name))) {
+            changed = current
+                    ? Cel.all(iteration.selected(), changed)
+                    : iteration.loop().exists(Cel.all(iteration.selected(), changed));
+        } else {
+            requireOwnPath(list, Patch.expression(patches));
+        }
+        if (!changed.equals(Cel.TRUE) && !changed.equals(Cel.FALSE)) {
+            Loop moves = new Loop(Term.of(loop.map(changed, loop.index().cel()), Shape.listOf(Shape.of(Kind.NUMBER))));
+            String move = "JSONPatch{op: 'move', from: %s, path: %s}"
+                    .formatted(
+                            list.element(moves.element(), Term.NULL).path(),
+                            list.element(moves.index(), Term.NULL).path());
+            patches.add(new Patch(Cel.TRUE, moves.map(Cel.TRUE, move), Patch.Effect.REORDER, list.region()));
+        }
+        return new Result(Cel.TRUE, patches);
+    }
+
+    /** Returns the condition that a patch for a value still has fields after its anchors are resolved. */
+    private String remains(Term value, JsonNode patch) {
+        if (!Anchor.occursIn(patch)) {
+            return String.valueOf(hasValues(patch));
+        }
+        if (patch.isArray()) {
+            Loop loop = new Loop(value);
+            Location element = Location.root(value).element(loop.index(), loop.element());
+            return loop.exists(
+                    Cel.all(fields(element, patch.path(0)).condition, remains(loop.element(), patch.path(0))));
+        }
+        return Cel.any(patch.propertyStream()
+                .map(each -> {
+                    Anchor anchor = Anchor.of(template.mask(each.getKey()));
+                    return switch (anchor.type()) {
+                        case NONE -> remains(value.field(name(anchor)), each.getValue());
+                        case ADD_IF_ABSENT -> Cel.not(value.field(name(anchor)).present());
+                        default -> Cel.FALSE;
+                    };
+                })
+                .toList());
+    }
+
+    /** Kyverno resolves the inner anchors of an entry for the first element that it visits, and reuses that result. */
+    private void requireOneDecision(ObjectNode entry) {
+        Term name = Template.of(entry.path(NAME_ANCHOR), scope);
+        boolean single =
+                name.kind() == Kind.NAME && !(name.constantText() instanceof String text && text.matches(".*[|!].*"));
+        boolean direct =
+                entry.propertyNames().stream().anyMatch(key -> Anchor.of(key).type() == Anchor.Type.ADD_IF_ABSENT);
+        if (direct || (!single && (Anchor.occursIn(entry, Anchor.Type.ADD_IF_ABSENT) || hasAnchoredList(entry)))) {
+            throw new NotConvertibleException(
+                    "Kyverno resolves +() and nested anchors in this list entry for one element and applies the result to the others; use foreach with preconditions");
+        }
+    }
+
+    private static boolean hasAnchoredList(JsonNode patch) {
+        return patch.isArray() ? Anchor.occursIn(patch) : patch.valueStream().anyMatch(StrategicMerge::hasAnchoredList);
+    }
+}

@@ -1,0 +1,130 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
+
+/**
+ * Translates values that contain Kyverno's variables, which are JMESPath expressions in double braces. A variable can
+ * be part of a text that has a syntax of its own, so it is replaced by a placeholder while that text is parsed.
+ *
+ * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/variables/">Variables</a>
+ */
+final class Template {
+
+    private static final Pattern INNERMOST = Pattern.compile("(?<!\\\\)\\{\\{((?:\\{[^{}]*+}|[^{}]++)*+)}}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("__variable(\\d+)__");
+    private static final Pattern REFERENCE = Pattern.compile("(?<!\\\\)\\$\\(.[^ ]*\\)");
+
+    private final Scope scope;
+    private final List<Term> variables = new ArrayList<>();
+
+    Template(Scope scope) {
+        this.scope = scope;
+    }
+
+    /** Translates a value with variables at any depth. */
+    static Term of(JsonNode value, Scope scope) {
+        Template template = new Template(scope);
+        return tree(value, text -> template.term(template.mask(text)));
+    }
+
+    static Term of(String text, Scope scope) {
+        return of(StringNode.valueOf(text), scope);
+    }
+
+    /** Translates a value with a function for its strings. */
+    static Term tree(JsonNode value, Function<String, Term> strings) {
+        if (value.isArray()) {
+            return Term.list(
+                    value.valueStream().map(each -> tree(each, strings)).toList());
+        }
+        if (value.isObject()) {
+            Term map = Term.map(value.propertyStream()
+                    .map(each -> Map.entry(strings.apply(each.getKey()).text(), tree(each.getValue(), strings)))
+                    .toList());
+            Term constant = Term.constant(value);
+            return map.cel().equals(constant.cel()) ? constant : map;
+        }
+        return value.isString() ? strings.apply(value.asString()) : Term.constant(value);
+    }
+
+    /** Concatenates the texts of scalars. */
+    static Term join(List<Term> terms) {
+        List<Term> parts = new ArrayList<>();
+        for (Term each : terms) {
+            Term part = each.text();
+            if (part.constantText() != null
+                    && !parts.isEmpty()
+                    && parts.getLast().constantText() != null) {
+                parts.add(Term.constant(parts.removeLast().constantText() + part.constantText()));
+            } else if (!"".equals(part.constantText())) {
+                parts.add(part);
+            }
+        }
+        if (parts.size() <= 1) {
+            return (parts.isEmpty() ? Term.constant("") : parts.getFirst()).dependingOn(terms);
+        }
+        Kind kind = parts.stream().map(Term::kind).reduce(Kind.NAME, Kind::or);
+        return Term.of(Cel.concat(parts.stream().map(Term::cel).toList()), kind).dependingOn(terms);
+    }
+
+    /** Replaces each variable by a placeholder, which is an identifier. */
+    String mask(String text) {
+        if (REFERENCE.matcher(text).find() || PLACEHOLDER.matcher(text).find()) {
+            throw new NotConvertibleException(
+                    "the reference in '" + PolicyDraft.oneLine(text) + "' is not supported; use a variable");
+        }
+        String masked = text;
+        for (Matcher next = INNERMOST.matcher(masked); next.find(); next = INNERMOST.matcher(masked)) {
+            Term term = new JmesPath(scope.inVariable(), this)
+                    .translate(next.group(1), null)
+                    .strict();
+            masked = masked.substring(0, next.start()) + placeholder(term) + masked.substring(next.end());
+        }
+        return masked.replace("\\{{", "{{").replace("\\$(", "$(");
+    }
+
+    String placeholder(Term term) {
+        variables.add(term);
+        return "__variable" + (variables.size() - 1) + "__";
+    }
+
+    /** Returns the variables of a masked text. */
+    List<Term> variablesIn(String masked) {
+        return PLACEHOLDER.matcher(masked).results().map(this::variable).toList();
+    }
+
+    /** Translates a masked text. A variable that makes up the whole text keeps its type. */
+    Term term(String masked) {
+        Matcher matcher = PLACEHOLDER.matcher(masked);
+        if (matcher.matches()) {
+            return variable(matcher);
+        }
+        List<Term> parts = new ArrayList<>();
+        int end = 0;
+        for (MatchResult each : matcher.reset().results().toList()) {
+            parts.add(Term.constant(masked.substring(end, each.start())));
+            parts.add(variable(each));
+            end = each.end();
+        }
+        parts.add(Term.constant(masked.substring(end)));
+        return join(parts);
+    }
+
+    private Term variable(MatchResult placeholder) {
+        return variables.get(Integer.parseInt(placeholder.group(1)));
+    }
+
+    /** Returns the condition that all variables so far can be substituted. */
+    String valid() {
+        return Cel.all(variables.stream().map(Term::valid).toList());
+    }
+}

@@ -1,0 +1,467 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.Shape.Presence;
+import io.davit.model.json.Json;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
+
+/**
+ * A JSON value as a CEL expression. Instances are immutable.
+ *
+ * <p>Kyverno distinguishes three ways of having no value: null, a missing field, which is an error unless an operator
+ * such as {@code ||} handles it, and any other error. CEL cannot catch errors, so a term carries a condition for each.
+ */
+final class Term {
+
+    static final Term NULL = of("null", Kind.NULL).presentIf(Cel.FALSE);
+    static final Term MISSING = NULL.foundIf(Cel.FALSE);
+
+    private static final Pattern IDENTIFIER = Pattern.compile("(?!(in|true|false|null)$)[A-Za-z]\\w*");
+
+    private final String cel;
+    private final Shape shape;
+    private String present = Cel.TRUE;
+    private String found = Cel.TRUE;
+    private String valid = Cel.TRUE;
+    private Form form = new Plain();
+
+    /** Knowledge that makes the expressions derived from a term shorter. */
+    private sealed interface Form {}
+
+    private record Plain() implements Form {}
+
+    private record Constant(JsonNode value) implements Form {}
+
+    /** A path that can also be written as a CEL optional. */
+    private record Path(String optional) implements Form {}
+
+    /** A list whose expression yields an empty list where the value is null. */
+    private record EmptyIfNull() implements Form {}
+
+    private record Tuple(List<Term> members) implements Form {}
+
+    private record Wrapper(String field, Term content) implements Form {}
+
+    private record Choice(String condition, Term then, Term otherwise) implements Form {}
+
+    private Term(String cel, Shape shape) {
+        this.cel = cel;
+        this.shape = shape;
+    }
+
+    static Term of(String cel, Shape shape) {
+        return new Term(cel, shape);
+    }
+
+    static Term of(String cel, Kind kind) {
+        return new Term(cel, Shape.of(kind));
+    }
+
+    static Term constant(String text) {
+        return constant(StringNode.valueOf(text));
+    }
+
+    static Term constant(JsonNode value) {
+        if (value.isNull() || value.isMissingNode()) {
+            return NULL;
+        }
+        if (value.isArray()) {
+            return list(value.valueStream().map(Term::constant).toList());
+        }
+        Term term;
+        if (value.isObject()) {
+            term = map(value.propertyStream()
+                    .map(each -> Map.entry(constant(each.getKey()), constant(each.getValue())))
+                    .toList());
+        } else if (value.isString()) {
+            String text = value.asString();
+            term = of(
+                    Cel.string(text),
+                    Wildcards.occurIn(text) || text.startsWith("[")
+                            ? Kind.STRING
+                            : Amounts.isAmount(text) ? Kind.LITERAL : Kind.NAME);
+        } else {
+            term = of(Json.text(value), value.isBoolean() ? Kind.BOOL : Kind.NUMBER);
+        }
+        return term.with(new Constant(value));
+    }
+
+    static Term list(List<Term> members) {
+        Shape element = Shape.union(members.stream().map(Term::shape));
+        boolean complete = members.stream().allMatch(each -> each.present.equals(Cel.TRUE));
+        return of(
+                        homogeneous(members).toString(),
+                        Shape.listOf(element.with(complete ? Presence.OPTIONAL : Presence.NULLABLE)))
+                .with(new Tuple(members))
+                .dependingOn(members);
+    }
+
+    static Term map(List<Map.Entry<Term, Term>> entries) {
+        List<Term> values = entries.stream().map(Map.Entry::getValue).toList();
+        List<String> texts = homogeneous(values);
+        boolean complete = values.stream().allMatch(each -> each.present.equals(Cel.TRUE));
+        Shape value =
+                Shape.union(values.stream().map(Term::shape)).with(complete ? Presence.OPTIONAL : Presence.NULLABLE);
+        return of(
+                        IntStream.range(0, texts.size())
+                                .mapToObj(i -> entries.get(i).getKey().cel + ": " + texts.get(i))
+                                .collect(Collectors.joining(", ", "{", "}")),
+                        Shape.of(Kind.MAP, _ -> value))
+                .dependingOn(values);
+    }
+
+    /** Returns an object with one field. */
+    static Term wrapping(String field, Term content) {
+        return map(List.of(Map.entry(constant(field), content))).with(new Wrapper(field, content));
+    }
+
+    /** Kubernetes requires the elements of a literal to have one type. */
+    private static List<String> homogeneous(List<Term> terms) {
+        boolean same = terms.size() == 1 || terms.stream().allMatch(each -> each.constantText() != null);
+        return terms.stream()
+                .map(each -> same && each.present.equals(Cel.TRUE) ? each.cel : each.dynamic())
+                .toList();
+    }
+
+    /** Returns a list that may be null. Its expression must then yield an empty list. */
+    static Term projection(String cel, Shape element, String present) {
+        return of(cel, Shape.listOf(element)).presentIf(present).with(new EmptyIfNull());
+    }
+
+    /** Returns one of two terms, neither of which may be missing. */
+    static Term choice(String condition, Term then, Term otherwise) {
+        if (condition.equals(Cel.TRUE) || condition.equals(Cel.FALSE)) {
+            return condition.equals(Cel.TRUE) ? then : otherwise;
+        }
+        if (otherwise.present.equals(Cel.FALSE)) {
+            return then.presentIf(condition);
+        }
+        boolean strings = then.kind().isString() && otherwise.kind().isString();
+        Term term = of(
+                        Cel.conditional(condition, then.cel, strings ? otherwise.cel : "dyn(" + otherwise.cel + ")"),
+                        then.shape.or(otherwise.shape))
+                .presentIf(Cel.choose(condition, then.present, otherwise.present))
+                .validIf(Cel.choose(condition, then.valid, otherwise.valid));
+        return term.with(new Choice(condition, then, otherwise));
+    }
+
+    /** Returns the expression, which may be evaluated only where the value is {@link #present}. */
+    String cel() {
+        return cel;
+    }
+
+    Shape shape() {
+        return shape;
+    }
+
+    Kind kind() {
+        return shape.kind();
+    }
+
+    /** Returns the condition that the value is neither null nor missing. */
+    String present() {
+        return present;
+    }
+
+    /** Returns the condition that no field on the path to the value is missing. */
+    String found() {
+        return found;
+    }
+
+    /** Returns the condition that there is no error other than a missing field. */
+    String valid() {
+        return valid;
+    }
+
+    @Nullable
+    JsonNode value() {
+        return form instanceof Constant(JsonNode value) ? value : null;
+    }
+
+    @Nullable
+    String constantText() {
+        return value() instanceof StringNode text ? text.stringValue() : null;
+    }
+
+    /** Returns the elements of a list literal. */
+    Optional<List<Term>> members() {
+        return form instanceof Tuple(List<Term> members) ? Optional.of(members) : Optional.empty();
+    }
+
+    private Term copy(String otherCel, Shape otherShape, Form otherForm) {
+        Term copy = new Term(otherCel, otherShape);
+        copy.present = present;
+        copy.found = found;
+        copy.valid = valid;
+        copy.form = otherForm;
+        return copy;
+    }
+
+    private Term with(Form other) {
+        return copy(cel, shape, other);
+    }
+
+    /** Returns the same value as read from a variable that holds {@link #cel}. */
+    Term named(String variable) {
+        return copy(variable, shape, form instanceof EmptyIfNull ? form : new Plain());
+    }
+
+    /** Moves the value and its test for errors into variables of the policy. */
+    Term declared(String name, DraftVariables variables) {
+        if (value() != null || members().isPresent()) {
+            return this;
+        }
+        Term term = named(variables.declare(name, cel));
+        if (!valid.equals(Cel.TRUE)) {
+            term.valid = variables.declare(name + "IsDefined", valid);
+        }
+        return term;
+    }
+
+    /** Returns a term whose expression fails where Kyverno reports an error. One without defaults already does. */
+    Term orFailure() {
+        return valid.equals(Cel.TRUE) || !cel.contains("?")
+                ? this
+                : copy(Cel.failingUnless(valid, cel), shape, new Plain());
+    }
+
+    Term presentIf(String condition) {
+        Term copy = with(condition.equals(Cel.TRUE) || form instanceof Tuple ? form : new Plain());
+        copy.present = Cel.all(condition, present);
+        return copy;
+    }
+
+    Term foundIf(String condition) {
+        Term copy = presentIf(condition);
+        copy.found = Cel.all(condition, found);
+        copy.valid = Cel.implies(condition, valid);
+        return copy;
+    }
+
+    Term validIf(String condition) {
+        Term copy = with(form);
+        copy.valid = Cel.all(condition, valid);
+        return copy;
+    }
+
+    Term dependingOn(List<Term> operands) {
+        return validIf(Cel.all(operands.stream().map(Term::valid).toList()));
+    }
+
+    /** Returns the term for use where it is known to have a value. */
+    Term assumed() {
+        return of(cel, shape).with(form instanceof Path ? new Plain() : form);
+    }
+
+    /** Treats a missing field as null. */
+    Term lenient() {
+        Term copy = with(form);
+        copy.found = Cel.TRUE;
+        return copy;
+    }
+
+    /** Treats every error as null. */
+    Term ignoringErrors() {
+        Term copy = lenient().presentIf(valid);
+        copy.valid = Cel.TRUE;
+        return copy;
+    }
+
+    /** Returns the term for use where it is known to have no error. It may still be null. */
+    Term resolved() {
+        Term copy = found.equals(present) ? assumed() : lenient();
+        copy.valid = Cel.TRUE;
+        return copy;
+    }
+
+    /** Treats a missing field as an error. */
+    Term strict() {
+        return resolved().validIf(Cel.all(valid, found));
+    }
+
+    /** Treats null and a missing field as errors. */
+    Term required() {
+        return assumed().validIf(Cel.all(valid, present));
+    }
+
+    Term field(String name) {
+        return field(constant(name));
+    }
+
+    Term field(Term key) {
+        String name = key.constantText();
+        if (name != null && value() instanceof ObjectNode object) {
+            return object.has(name) ? constant(object.path(name)) : MISSING;
+        }
+        if (form instanceof Wrapper(String field, Term content) && field.equals(name)) {
+            return content.validIf(valid);
+        }
+        if (kind() != Kind.MAP && kind() != Kind.ANY) {
+            return NULL.foundIf(found).validIf(valid);
+        }
+        if (name != null && IDENTIFIER.matcher(name).matches()) {
+            return child("." + name, "has(" + Cel.operand(cel) + "." + name + ")", shape.field(name));
+        }
+        return child(
+                "[" + key.cel + "]",
+                Cel.compare(key.cel, "in", cel),
+                name == null ? shape.element() : shape.field(name));
+    }
+
+    /** Returns an element of a list, or null if the index is out of range. A negative index counts from the end. */
+    Term element(String index) {
+        if (kind() != Kind.LIST && kind() != Kind.ANY) {
+            return NULL.foundIf(found).validIf(valid);
+        }
+        String size = Cel.call(cel, "size");
+        Term element = index.startsWith("-")
+                ? with(new Plain())
+                        .child(
+                                "[" + size + " - " + index.substring(1) + "]",
+                                size + " >= " + index.substring(1),
+                                shape.element())
+                        .with(new Plain())
+                : child("[" + index + "]", size + " > " + index, shape.element());
+        element.found = found;
+        return element;
+    }
+
+    private Term child(String access, String exists, Shape inner) {
+        Term child = copy(Cel.operand(cel) + access, inner, new Plain());
+        String optionalAccess = access.charAt(0) + "?" + access.substring(1);
+        if (inner.presence() == Presence.REQUIRED) {
+            return form instanceof Path(String optional) ? child.with(new Path(optional + access)) : child;
+        }
+        child.present = Cel.all(present, exists);
+        if (inner.presence() == Presence.NULLABLE) {
+            child.present = Cel.all(child.present, child.cel + " != null");
+            return child;
+        }
+        if (form instanceof Path(String optional)) {
+            child.form = new Path(optional + optionalAccess);
+            child.present = optional + optionalAccess + ".hasValue()";
+        } else if (present.equals(Cel.TRUE)) {
+            child.form = new Path(Cel.operand(cel) + optionalAccess);
+        }
+        child.found = found.equals(present) ? child.present : Cel.all(found, Cel.implies(present, exists));
+        return child;
+    }
+
+    /** Returns an expression for the value, or for a fallback of the same type if there is none. */
+    String orElse(String fallback) {
+        if (form instanceof Path(String optional)) {
+            return optional + ".orValue(" + fallback + ")";
+        }
+        return form instanceof EmptyIfNull && fallback.equals(Cel.EMPTY)
+                ? cel
+                : Cel.conditional(present, cel, fallback);
+    }
+
+    /** Returns an expression of type {@code dyn}, which is null if there is no value. */
+    String dynamic() {
+        return present.equals(Cel.TRUE) ? "dyn(" + cel + ")" : orElse("dyn(null)");
+    }
+
+    /** Applies a test to the value. The result without a value is {@code otherwise}. */
+    String test(Function<Term, String> test, String otherwise) {
+        if (present.equals(Cel.FALSE)) {
+            return otherwise;
+        }
+        if (form instanceof Choice(String condition, Term first, Term second)) {
+            return Cel.choose(condition, first.test(test, otherwise), second.test(test, otherwise));
+        }
+        if (form instanceof Path || form instanceof EmptyIfNull) {
+            // A default with the same result saves the test for presence.
+            for (String json : defaults()) {
+                Term fallback = constant(Json.parse(json));
+                if (test.apply(fallback).equals(otherwise)) {
+                    return test.apply(
+                            of(orElse(fallback.cel), kind() == Kind.QUANTITY ? Shape.of(Kind.LITERAL) : shape));
+                }
+            }
+        }
+        return Cel.choose(present, test.apply(assumed()), otherwise);
+    }
+
+    private List<String> defaults() {
+        return switch (kind()) {
+            case STRING, LITERAL, NAME, QUANTITY -> List.of("\"\"");
+            case BOOL -> List.of(Cel.FALSE, Cel.TRUE);
+            case NUMBER -> List.of("0");
+            case LIST -> List.of(Cel.EMPTY);
+            default -> List.of();
+        };
+    }
+
+    /** Applies a test if the value is a string, a number, a Boolean or a list, as given. Otherwise the result is false. */
+    String ifKind(Kind wanted, Function<Term, String> test) {
+        if (kind() == wanted || (kind().isString() && wanted.isString())) {
+            return test.apply(this);
+        }
+        if (kind() != Kind.ANY && !(kind() == Kind.INT_OR_STRING && (wanted == Kind.NUMBER || wanted == Kind.STRING))) {
+            return Cel.FALSE;
+        }
+        String type = "type(" + cel + ") == ";
+        String guard = wanted == Kind.NUMBER
+                ? Cel.any(type + "int", kind() == Kind.ANY ? type + "double" : Cel.FALSE)
+                : type + wanted.name().toLowerCase(Locale.ROOT);
+        return Cel.all(guard, test.apply(of(cel, Shape.of(wanted, shape.children()))));
+    }
+
+    /** Returns the condition that JMESPath regards the value as true. */
+    String truthy() {
+        return test(
+                term -> {
+                    if (term.value() != null || term.members().isPresent()) {
+                        return String.valueOf(
+                                !Set.of("''", Cel.FALSE, Cel.EMPTY, "{}").contains(term.cel));
+                    }
+                    return switch (term.kind()) {
+                        case NUMBER, QUANTITY -> Cel.TRUE;
+                        case BOOL -> term.isTrue();
+                        case LIST, MAP -> Cel.call(term.cel, "size") + " > 0";
+                        case ANY ->
+                            Cel.not(Cel.compare(term.cel, "in", "[dyn(''), dyn(false), dyn([]), dyn({}), dyn(null)]"));
+                        default -> Cel.compare(term.cel, "!=", "''");
+                    };
+                },
+                Cel.FALSE);
+    }
+
+    /** Returns a Boolean as an expression of type {@code bool}. A field has the type {@code dyn}. */
+    String isTrue() {
+        boolean typed = value() != null
+                || !CelSyntax.isPrimary(cel)
+                || CelSyntax.outline(cel)
+                        .matches("true|false|(.*\\.)?(has|hasValue|all|exists|contains|matches|\\w+With)\\(\\$*\\)");
+        return typed && !CelSyntax.isConditional(cel) ? cel : Cel.compare(cel, "==", Cel.TRUE);
+    }
+
+    /** Returns the string that Kyverno substitutes for a scalar or null. */
+    Term text() {
+        if (kind().isContainer()) {
+            throw new NotConvertibleException("a list or an object is used as a string, and CEL cannot format JSON");
+        }
+        if (form instanceof Constant(JsonNode value)) {
+            return constant(value.asString()).validIf(valid);
+        }
+        Term text = kind().isString()
+                ? this
+                : copy("string(" + cel + ")", Shape.of(kind() == Kind.ANY ? Kind.STRING : Kind.LITERAL), new Plain());
+        return present.equals(Cel.TRUE)
+                ? text
+                : of(text.orElse("'null'"), text.kind().or(Kind.NAME)).validIf(valid);
+    }
+}

@@ -1,0 +1,35 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the roles that are bound to the user of a request. As in Kyverno, a RoleBinding in any namespace counts. */
+final class UserRoles {
+
+    private static final String BINDS_USER = "binding.?subjects.orValue([]).exists(subject, subject.kind == 'Group'"
+            + " ? subject.name in request.userInfo.?groups.orValue([])"
+            + " : request.userInfo.username == (subject.kind == 'User' ? subject.name : 'system:serviceaccount:'"
+            + " + subject.?namespace.orValue(binding.metadata.?namespace.orValue('')) + ':' + subject.name))";
+
+    private UserRoles() {}
+
+    /** Returns {@code roles}, whose elements have the form {@code NAMESPACE:NAME}, or {@code clusterRoles}. */
+    static Term variable(String name, PolicyDraft draft, KindResolver kinds) {
+        boolean namespaced = name.equals("roles");
+        String bindings =
+                Cel.concat((namespaced ? Stream.of("rolebindings") : Stream.of("rolebindings", "clusterrolebindings"))
+                        .map(each -> new ObjectLookup(
+                                        draft, kinds.served("rbac.authorization.k8s.io/v1", each), Term.constant(""))
+                                .list()
+                                .cel())
+                        .toList());
+        String roles = Cel.call(
+                bindings,
+                "map",
+                "binding",
+                Cel.all(Cel.in("binding.roleRef.kind", List.of(namespaced ? "Role" : "ClusterRole")), BINDS_USER),
+                (namespaced ? "binding.metadata.namespace + ':' + " : "") + "binding.roleRef.name");
+        return Term.of(draft.variables().declare(name, roles), Shape.listOf(Shape.of(Kind.NAME)));
+    }
+}

@@ -1,0 +1,134 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Translates {@code pattern}, {@code anyPattern}, {@code deny} and {@code foreach} into a validation.
+ *
+ * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/validate/">Validate Rules</a>
+ */
+final class ValidateRule {
+
+    static final List<String> TYPES = List.of("pattern", "anyPattern", "deny", "foreach");
+
+    private static final String PRECONDITIONS = "preconditions";
+
+    private ValidateRule() {}
+
+    /** Returns whether a rule can reject a deletion, which has no object to match or iterate over. */
+    static boolean checksDeletions(JsonNode validate) {
+        return validate.hasNonNull("deny")
+                ? Condition.allow(validate.at("/deny/conditions"), Scope.DELETE)
+                : Fields.list(validate, "foreach").stream()
+                        .anyMatch(
+                                each -> !each.path("list").asString("").strip().startsWith(Scope.OBJECT));
+    }
+
+    /** @param ignoresErrors whether the failure policy admits a request for which the rule has an error */
+    static void translate(JsonNode rule, Scope scope, boolean ignoresErrors) {
+        JsonNode validate = rule.path("validate");
+        Condition preconditions = Condition.of(rule.path(PRECONDITIONS), scope);
+        scope.draft()
+                .condition(
+                        PRECONDITIONS,
+                        Cel.choose(preconditions.valid(), preconditions.holds(), String.valueOf(!ignoresErrors)));
+        String expression = Cel.all(
+                ignoresErrors ? Cel.TRUE : preconditions.valid(),
+                admits(validate, scope.object(), scope, String.valueOf(ignoresErrors)));
+        ObjectNode validation =
+                scope.draft().spec().putArray("validations").addObject().put("expression", CelLayout.of(expression));
+        String message = PolicyDraft.oneLine(validate.path("message").asString(""));
+        validation.put(
+                "message",
+                message.isEmpty()
+                        ? PolicyDraft.oneLine("the rule " + rule.path("name").asString("") + " failed")
+                        : message);
+        if (message.contains("{{")) {
+            try {
+                validation.put(
+                        "messageExpression",
+                        CelLayout.of(
+                                "string(" + Template.of(message, scope).text().cel() + ")"));
+            } catch (NotConvertibleException e) {
+                scope.draft().note("the variables in its message are not substituted: " + e.getMessage());
+            }
+        }
+    }
+
+    /** @param onError the result if a variable cannot be substituted */
+    private static String admits(JsonNode check, Term subject, Scope scope, String onError) {
+        String type = Fields.oneOf(check, TYPES);
+        if (type.equals("deny")) {
+            Fields.allowOnly(check.path(type), type, "conditions");
+            Condition denied = Condition.of(check.at("/deny/conditions"), scope);
+            return Cel.choose(denied.valid(), Cel.not(denied.holds()), onError);
+        }
+        if (type.equals("foreach")) {
+            return Cel.all(Fields.list(check, type).stream()
+                    .map(each -> forEach(each, subject, scope, onError))
+                    .toList());
+        }
+        List<JsonNode> patterns = type.equals("pattern") ? List.of(check.path(type)) : Fields.list(check, type);
+        if (patterns.isEmpty() || !patterns.stream().allMatch(JsonNode::isObject)) {
+            throw new NotConvertibleException("a pattern must be an object");
+        }
+        Template template = new Template(scope);
+        List<ObjectPattern.Match> matches = patterns.stream()
+                .map(each -> new ObjectPattern(template).match(subject, each))
+                .toList();
+        String admitted = matches.size() == 1
+                ? matches.getFirst().admitted()
+                : Cel.any(
+                        Cel.any(matches.stream()
+                                .map(ObjectPattern.Match::passed)
+                                .toList()),
+                        Cel.all(matches.stream()
+                                .map(ObjectPattern.Match::skipped)
+                                .toList()));
+        return Cel.choose(template.valid(), admitted, onError);
+    }
+
+    private static String forEach(JsonNode declaration, Term subject, Scope outer, String onError) {
+        Fields.allowOnly(
+                declaration,
+                "foreach",
+                "list",
+                "elementScope",
+                "context",
+                PRECONDITIONS,
+                "pattern",
+                "anyPattern",
+                "deny",
+                "foreach");
+        Loop loop = new Loop(Loop.asList(list(declaration, outer).ignoringErrors()));
+        Scope scope = ContextEntries.addTo(outer.inside(loop), declaration);
+        Term element = loop.element();
+        boolean isSubject =
+                declaration.path("elementScope").asBoolean(element.kind() == Kind.MAP || element.kind() == Kind.ANY);
+        // Kyverno reports an error only for the last element.
+        String tolerated = Cel.any(onError, loop.index().cel() + " < " + Cel.call(loop.items(), "size") + " - 1");
+        Condition preconditions = Condition.of(declaration.path(PRECONDITIONS), scope);
+        String admitted = admits(declaration, isSubject ? element.assumed() : subject, scope, tolerated);
+        return loop.all(Cel.implies(
+                element.present(),
+                Cel.choose(preconditions.valid(), Cel.implies(preconditions.holds(), admitted), tolerated)));
+    }
+
+    /** Returns the list of a {@code foreach} declaration, in which Kyverno substitutes no variables. */
+    static Term list(JsonNode declaration, Scope scope) {
+        String expression = declaration.path("list").asString("");
+        if (expression.contains("{{")) {
+            throw new NotConvertibleException("foreach.list must be a JMESPath expression without {{ }}");
+        }
+        Term list = JmesPath.of(expression, null, scope);
+        // A mutation must recognize the list that it iterates over.
+        return scope.depth() == 0 && !scope.draft().mutates() && list.cel().contains(" ")
+                ? list.named(scope.draft()
+                        .variables()
+                        .declare(expression.matches(".*[cC]ontainers\\W*") ? "containers" : "elements", list.cel()))
+                : list;
+    }
+}

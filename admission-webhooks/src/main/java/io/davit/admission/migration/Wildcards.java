@@ -1,0 +1,78 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Translates patterns in which {@code *} is any text and {@code ?} is any character. */
+final class Wildcards {
+
+    private static final Pattern AFFIX = Pattern.compile("(\\*?)([^*?]+)(\\*?)");
+
+    private Wildcards() {}
+
+    static boolean occurIn(String pattern) {
+        return pattern.contains("*") || pattern.contains("?");
+    }
+
+    static String matchesAny(String value, List<String> patterns) {
+        return Cel.any(Stream.concat(
+                        Stream.of(Cel.in(
+                                value,
+                                patterns.stream().filter(each -> !occurIn(each)).toList())),
+                        patterns.stream().filter(Wildcards::occurIn).map(each -> test(value, each)))
+                .toList());
+    }
+
+    static String matchesAny(Term value, List<String> patterns) {
+        String text = value.constantText();
+        return text == null
+                ? matchesAny(value.cel(), patterns)
+                : String.valueOf(
+                        patterns.stream().anyMatch(each -> com.google.re2j.Pattern.matches(regex(each), text)));
+    }
+
+    /** Tests a string against a pattern that may be known only at run time. */
+    static String matches(Term value, Term pattern) {
+        String text = pattern.constantText();
+        if (text != null) {
+            return matchesAny(value, List.of(text));
+        }
+        if (!canOccurIn(pattern)) {
+            return Cel.compare(value.cel(), "==", pattern.cel());
+        }
+        return Cel.call(
+                value.cel(),
+                "matches",
+                "r'(?s)^\\Q' + " + Cel.operand(pattern.cel())
+                        + ".replace(r'\\E', r'\\E\\\\E\\Q').replace('*', r'\\E.*\\Q').replace('?', r'\\E.\\Q') + r'\\E$'");
+    }
+
+    static boolean canOccurIn(Term term) {
+        String text = term.constantText();
+        return text == null ? term.kind() == Kind.STRING || term.kind() == Kind.ANY : occurIn(text);
+    }
+
+    private static String test(String value, String pattern) {
+        Matcher affix = AFFIX.matcher(pattern);
+        if (affix.matches()) {
+            String function =
+                    affix.group(1).isEmpty() ? "startsWith" : affix.group(3).isEmpty() ? "endsWith" : "contains";
+            return Cel.call(value, function, Cel.string(affix.group(2)));
+        }
+        return switch (pattern) {
+            case "*" -> Cel.TRUE;
+            case "?*", "*?" -> Cel.compare(value, "!=", "''");
+            default -> Cel.call(value, "matches", Cel.string(regex(pattern)));
+        };
+    }
+
+    private static String regex(String pattern) {
+        return "(?s)^"
+                + pattern.replaceAll("[\\\\.+()|\\[\\]{}^$]", "\\\\$0")
+                        .replace("?", ".")
+                        .replace("*", ".*") + "$";
+    }
+}

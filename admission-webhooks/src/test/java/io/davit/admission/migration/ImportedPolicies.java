@@ -1,0 +1,92 @@
+package io.davit.admission.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.builtin.CheckableKind;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import io.davit.admission.migration.PolicyImport.Format;
+import io.davit.admission.migration.PolicyImport.Outcome;
+import io.davit.admission.mutation.MutatingPolicyChain;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyResources;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.Result;
+import io.davit.admission.verdict.ReviewedRequest;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Imports the policies among some manifests and evaluates them. The other manifests are the cluster's objects. */
+final class ImportedPolicies {
+
+    private final PolicySet policies;
+    private final KnownObjects cluster;
+
+    record Response(List<String> denials, @Nullable ObjectNode object) {}
+
+    ImportedPolicies(String yaml) {
+        List<Outcome> outcomes = convert(yaml);
+        assertThat(outcomes).isNotEmpty().allMatch(Outcome::isConverted);
+        List<Manifest> resources = outcomes.stream()
+                .flatMap(each -> each.objects().stream())
+                .map(each -> new Manifest("imported.yaml", 1, each))
+                .toList();
+        policies = new PolicySet(
+                PolicyFiles.validated(PolicyResources.expanded(resources, Action.Audit), List.of()),
+                List.of(),
+                Clock.systemUTC());
+        cluster = KnownObjects.of(objects(yaml));
+    }
+
+    static List<Outcome> convert(String yaml) {
+        return PolicyImport.of(manifests(yaml), Format.RESOURCES);
+    }
+
+    static List<Manifest> manifests(String yaml) {
+        return Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static List<ObjectNode> objects(String yaml) {
+        return manifests(yaml).stream().map(Manifest::object).toList();
+    }
+
+    static CheckableKind kindOf(ObjectNode object) {
+        return CheckableKind.of(Manifest.kindOf(object)).orElseThrow();
+    }
+
+    Response create(ObjectNode object) {
+        return write(null, object, "jane");
+    }
+
+    Response write(@Nullable ObjectNode old, @Nullable ObjectNode object, String user) {
+        ObjectNode either = Objects.requireNonNull(object == null ? old : object);
+        ObjectNode review = ReviewedRequest.about(
+                        kindOf(either).kind().definition().resource(), either)
+                .put("operation", old == null ? "CREATE" : object == null ? "DELETE" : "UPDATE");
+        review.set("object", object == null ? null : object.deepCopy())
+                .set("oldObject", old)
+                .putObject("userInfo")
+                .put("username", user);
+        ReviewedRequest request = new ReviewedRequest(review, cluster::namespace, _ -> {
+            throw new AssertionError("a translated rule does not use the authorizer");
+        });
+        List<Result> results =
+                new ArrayList<>(MutatingPolicyChain.apply(policies, request, cluster, _ -> Optional.empty()));
+        results.addAll(policies.judge(request, cluster));
+        return new Response(
+                results.stream()
+                        .flatMap(each -> each.violations().stream())
+                        .filter(each -> each.action() == Action.Deny)
+                        .map(Result.Violation::message)
+                        .toList(),
+                request.object(request.sent()));
+    }
+}

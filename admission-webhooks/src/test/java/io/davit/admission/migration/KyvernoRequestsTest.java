@@ -1,0 +1,211 @@
+package io.davit.admission.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.migration.PolicyImport.Format;
+import io.davit.admission.migration.PolicyImport.Outcome;
+import io.davit.model.meta.Meta;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Tests the rules that depend on more than the object: on operations, users, other objects and other rules. */
+class KyvernoRequestsTest {
+
+    private static final String PODS = "name: pods, match: {resources: {kinds: [Pod]}}, ";
+    private static final String CLUSTER = """
+            ---
+            {apiVersion: v1, kind: ConfigMap, metadata: {name: apps, namespace: platform}, data: {shop: '["web", "cart"]'}}
+            ---
+            {apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop, labels: {tier: front}}, spec: {selector: {app: web}}}
+            ---
+            {apiVersion: v1, kind: Service, metadata: {name: db, namespace: shop}, spec: {selector: {app: db}}}
+            ---
+            {apiVersion: v1, kind: Service, metadata: {name: cart, namespace: ops, labels: {tier: front}}, spec: {selector: {app: cart}}}
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: RoleBinding
+            metadata: {name: admins, namespace: ops}
+            roleRef: {kind: ClusterRole, name: admin}
+            subjects: [{kind: User, name: root}, {kind: ServiceAccount, name: deployer}]
+            """;
+
+    @Test
+    void keepsExistingViolatorsUpdatableAndDeletable() {
+        ImportedPolicies policies =
+                new ImportedPolicies(rule("validate: {message: only web, pattern: {metadata: {labels: {app: web}}}}"));
+        assertThat(policies.write(pod("web"), pod("db"), "jane").denials()).containsExactly("only web");
+        assertThat(policies.write(pod("cart"), pod("db"), "jane").denials()).isEmpty();
+        assertThat(policies.write(pod("db"), null, "jane").denials()).isEmpty();
+    }
+
+    @Test
+    void deniesDeletionsExceptToBoundUsers() {
+        ImportedPolicies policies = new ImportedPolicies(rule("""
+                exclude: {clusterRoles: [admin]},
+                validate: {message: "{{ request.object.metadata.labels.app }} is protected", deny: {conditions: [
+                  {key: "{{ request.object.metadata.labels.app }}", operator: Equals, value: db}]}}
+                """));
+        assertThat(policies.write(pod("db"), null, "jane").denials()).containsExactly("db is protected");
+        assertThat(policies.write(pod("web"), null, "jane").denials()).isEmpty();
+        assertThat(policies.write(pod("db"), null, "root").denials()).isEmpty();
+        assertThat(policies.write(pod("db"), null, "system:serviceaccount:ops:deployer")
+                        .denials())
+                .isEmpty();
+        assertThat(policies.write(pod("db"), null, "system:serviceaccount:shop:deployer")
+                        .denials())
+                .hasSize(1);
+    }
+
+    @Test
+    void comparesWithTheOldObject() {
+        ImportedPolicies policies = new ImportedPolicies(rule("""
+                preconditions: [{key: "{{ request.operation || 'BACKGROUND' }}", operator: Equals, value: UPDATE}],
+                validate: {message: immutable, deny: {conditions: [{key: "{{ request.object.metadata.labels.app }}",
+                  operator: NotEquals, value: "{{ request.oldObject.metadata.labels.app }}"}]}}
+                """));
+        assertThat(policies.create(pod("db")).denials()).isEmpty();
+        assertThat(policies.write(pod("db"), pod("db"), "jane").denials()).isEmpty();
+        assertThat(policies.write(pod("db"), pod("web"), "jane").denials()).containsExactly("immutable");
+    }
+
+    @Test
+    void admitsAMissingVariableIfErrorsAreIgnored() {
+        String policy = rule(
+                "validate: {deny: {conditions: [{key: '{{ request.object.spec.hostname }}', operator: NotEquals, value: a}]}}");
+        assertThat(new ImportedPolicies(policy).create(pod("db")).denials()).hasSize(1);
+        assertThat(new ImportedPolicies(policy.replace("rules:", "failurePolicy: Ignore, rules:"))
+                        .create(pod("db"))
+                        .denials())
+                .isEmpty();
+    }
+
+    @Test
+    void looksUpAConfigMap() {
+        String policy = rule("""
+                context: [{name: apps, configMap: {name: apps, namespace: platform}}],
+                validate: {message: unknown app, deny: {conditions: [{key: "{{ request.object.metadata.labels.app }}",
+                  operator: AnyNotIn, value: '{{ apps.data."{{ request.namespace }}" }}'}]}}
+                """);
+        ImportedPolicies policies = new ImportedPolicies(policy);
+        assertThat(policies.create(pod("cart")).denials()).isEmpty();
+        assertThat(policies.create(pod("db")).denials()).containsExactly("unknown app");
+        assertThat(PolicyImport.of(ImportedPolicies.manifests(policy), Format.NATIVE))
+                .noneMatch(Outcome::isConverted);
+    }
+
+    @Test
+    void listsTheSelectedObjectsOfTheNamespace() {
+        ImportedPolicies policies = new ImportedPolicies(rule("""
+                context: [{name: count, apiCall: {
+                  urlPath: "/api/v1/namespaces/{{ request.namespace }}/services?labelSelector=tier%3Dfront",
+                  jmesPath: "items[?label_match(spec.selector, `{{ request.object.metadata.labels }}`)] | length(@)"}}],
+                validate: {message: no service, deny: {conditions: [{key: "{{ count }}", operator: LessThan, value: 1}]}}
+                """));
+        assertThat(policies.create(pod("web")).denials()).isEmpty();
+        assertThat(policies.create(pod("db")).denials()).containsExactly("no service");
+        assertThat(policies.create(pod("cart")).denials()).containsExactly("no service");
+    }
+
+    @Test
+    void mutatesInTheOrderOfTheRules() {
+        ImportedPolicies policies = new ImportedPolicies(rule("""
+                mutate: {patchStrategicMerge: {metadata: {labels: {app: first}}}}},
+                {name: after, match: {resources: {kinds: [Pod]}},
+                 mutate: {patchStrategicMerge: {metadata: {labels: {app: "{{ request.object.metadata.labels.app }}-second"}}}}
+                """));
+        assertThat(labels(policies.create(pod("web")))).containsEntry("app", "first-second");
+    }
+
+    @Test
+    void replacesTheCallsOfKyvernosCelLibraries() {
+        ImportedPolicies policies = new ImportedPolicies("""
+                apiVersion: policies.kyverno.io/v1
+                kind: MutatingPolicy
+                metadata: {name: facts}
+                spec:
+                  matchConstraints:
+                    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+                  variables:
+                  - {name: services, expression: "resource.List('v1', 'services', request.namespace).items.orValue([])"}
+                  - {name: images, expression: "object.spec.containers.map(c, image(c.image))"}
+                  matchConditions:
+                  - {name: exposed, expression: "variables.services.exists(s, s.metadata.name == object.metadata.labels.app)"}
+                  mutations:
+                  - patchType: JSONPatch
+                    jsonPatch:
+                      expression: >-
+                        [JSONPatch{op: 'add', path: '/metadata/labels', value: {
+                          'tier': string(resource.Get('v1', 'services', 'o' + 'ps', 'cart').metadata.labels.tier),
+                          'account': parseServiceAccount(request.userInfo.username).Name,
+                          'registry': string(variables.images[0].registry()),
+                          'tag': image(object.spec.containers[0].image).tag()}}]
+                """ + CLUSTER);
+        assertThat(labels(policies.write(null, pod("web"), "system:serviceaccount:ops:deployer")))
+                .isEqualTo(Map.of("tier", "front", "account", "deployer", "registry", "index.docker.io", "tag", "1"));
+        assertThat(labels(policies.create(pod("cart")))).isEqualTo(Map.of("app", "cart"));
+    }
+
+    @Test
+    void writesPlainCel() {
+        Outcome outcome = ImportedPolicies.convert(
+                        rule(
+                                "validate: {pattern: {metadata: {labels: {team: '?*'}}, spec: {=(volumes): [{X(hostPath): 'null'}]}}}"))
+                .getFirst();
+        assertThat(outcome.objects()
+                        .getFirst()
+                        .at("/spec/validations/0/expression")
+                        .asString())
+                .isEqualTo("""
+                object.metadata.?labels.?team.orValue('') != '' &&
+                object.spec.?volumes.orValue([]).all(volume, !has(volume.hostPath))""");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            validate: {pattern: {a: '{{ time_now() }}'}}                                | time_now has no equivalent
+            validate: {pattern: {a: '{{ request.object.[ }}'}}                          | not a valid JMESPath
+            validate: {pattern: {a: '{{ typo }}'}}                                      | typo is not defined
+            validate: {pattern: {a: '{{ request.object.metadata.annotations.a }}'}}     | can contain operators
+            validate: {pattern: {a: '$(./../b)'}}                                       | use a variable
+            validate: {pattern: {a: b}, deny: {}}                                       | exactly one of
+            validate: {podSecurity: {level: baseline, exclude: [{controlName: Seccomp}]}} | control 'Seccomp'
+            context: [{name: a, apiCall: {urlPath: /apis/a.io/v1/bs}}], validate: {deny: {}} | add the CRD
+            mutate: {targets: [{kind: Secret}]}                                         | changes existing objects
+            mutate: {patchStrategicMerge: {spec: {containers: [{(name): '*', +(tty): true}]}}} | for one element
+            mutate: {patchesJson6902: '[{op: add, path: /a, value: {}}, {op: remove, path: /a/b}]'} | depends on an earlier one
+            generate: {kind: Secret}                                                    | write an operator
+            """)
+    void rejectsWhatItCannotTranslateExactly(String rule, String reason) {
+        assertThat(ImportedPolicies.convert(rule(rule))).singleElement().satisfies(outcome -> {
+            assertThat(outcome.objects()).isEmpty();
+            assertThat(outcome.notes().getFirst()).contains(reason);
+        });
+    }
+
+    private static String rule(String body) {
+        return """
+                apiVersion: kyverno.io/v1
+                kind: ClusterPolicy
+                metadata: {name: example}
+                spec: {validationFailureAction: Enforce, rules: [{%s}]}
+                """.formatted(PODS + body.replace('\n', ' ')) + CLUSTER;
+    }
+
+    private static ObjectNode pod(String app) {
+        return ImportedPolicies.objects("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: pod, namespace: shop, labels: {app: %s}}
+                spec: {containers: [{name: app, image: "nginx:1"}]}
+                """.formatted(app)).getFirst();
+    }
+
+    private static Map<String, String> labels(ImportedPolicies.Response response) {
+        assertThat(response.denials()).isEmpty();
+        return Meta.of(Objects.requireNonNull(response.object())).labels();
+    }
+}

@@ -1,0 +1,128 @@
+package io.davit.admission.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.kinds.codec.YamlBody;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.patch.JsonPatch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Holds both the translation and the Kyverno CLI to the results in {@code rules.yaml}. */
+class KyvernoRulesTest {
+
+    private static final Path EXAMPLES = Path.of("src/test/resources/io/davit/admission/migration");
+    private static final Path OBJECTS = EXAMPLES.resolve("objects.yaml");
+    private static final Pattern PRINTED_OBJECT = Pattern.compile("(?ms)^apiVersion.*?(?=^---)");
+    private static final Pattern PRINTED_ERROR = Pattern.compile("error while applying.*/(\\S+)");
+
+    static Stream<Named<JsonNode>> examples() throws IOException, YamlBody.InvalidYamlException {
+        return YamlBody.read(Files.readAllBytes(EXAMPLES.resolve("rules.yaml")))
+                .root()
+                .valueStream()
+                .map(each -> Named.of(each.path("name").asString(), each));
+    }
+
+    @ParameterizedTest
+    @MethodSource("examples")
+    void translationHasTheExpectedResult(JsonNode example) throws IOException {
+        ImportedPolicies policies = new ImportedPolicies(policy(example));
+        for (ObjectNode object : ImportedPolicies.objects(Files.readString(OBJECTS))) {
+            ImportedPolicies.Response response = policies.create(object);
+            verify(example, object, !response.denials().isEmpty(), Objects.requireNonNull(response.object()));
+            if (example.has("validate")) {
+                assertThat(response.denials()).noneMatch(each -> each.contains("resulted in error"));
+            }
+        }
+    }
+
+    @Tag("e2e")
+    @ParameterizedTest
+    @MethodSource("examples")
+    void kyvernoHasTheExpectedResult(JsonNode example, @TempDir Path directory)
+            throws IOException, InterruptedException {
+        Path policy = Files.writeString(directory.resolve("policy.yaml"), policy(example));
+        Path log = directory.resolve("output");
+        Process kyverno = new ProcessBuilder(
+                        "kyverno",
+                        "apply",
+                        policy.toString(),
+                        "--resource=" + OBJECTS,
+                        "--continue-on-fail",
+                        "--policy-report=" + example.has("validate"),
+                        "--output-format=json")
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            assertThat(kyverno.waitFor(2, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            kyverno.destroyForcibly();
+        }
+        String output = Files.readString(log);
+        assertThat(output).contains("pass").doesNotContain("Policies Skipped");
+        List<String> rejected = Stream.concat(
+                        PRINTED_ERROR.matcher(output).results().map(each -> each.group(1)),
+                        output.lines()
+                                .filter(line -> line.startsWith("{"))
+                                .flatMap(report ->
+                                        Json.parse(report).path("results").valueStream())
+                                .filter(each -> each.path("result").asString().matches("fail|error"))
+                                .map(each -> each.at("/resources/0/name").asString()))
+                .toList();
+        for (ObjectNode object : ImportedPolicies.objects(Files.readString(OBJECTS))) {
+            String name = Meta.of(object).name();
+            ObjectNode result = PRINTED_OBJECT
+                    .matcher(output)
+                    .results()
+                    .flatMap(each -> ImportedPolicies.objects(each.group()).stream())
+                    .filter(each -> Meta.of(each).name().equals(name))
+                    .findFirst()
+                    .orElse(object);
+            verify(example, object, rejected.contains(name), result);
+        }
+    }
+
+    private static void verify(JsonNode example, ObjectNode object, boolean rejected, ObjectNode result) {
+        String name = Meta.of(object).name();
+        assertThat(rejected)
+                .as("%s is rejected", name)
+                .isEqualTo(Fields.strings(example, "rejects").contains(name));
+        ArrayNode changes = example.path("changes").path(name) instanceof ArrayNode patch ? patch : Json.array();
+        if (!(JsonPatch.of(changes).tryOn(object.deepCopy())
+                instanceof JsonPatch.Result.Patched(ObjectNode expected))) {
+            throw new AssertionError("the changes do not apply to " + name);
+        }
+        assertThat(normalized(result)).isEqualTo(normalized(expected));
+    }
+
+    private static String normalized(ObjectNode object) {
+        return Json.text(Json.sorted(ImportedPolicies.kindOf(object).withDefaults(object)));
+    }
+
+    private static String policy(JsonNode example) {
+        ObjectNode rule = ((ObjectNode) example).deepCopy().without(List.of("rejects", "changes"));
+        rule.put("name", "example").withArray("/match/resources/kinds").add("Pod");
+        return """
+                apiVersion: kyverno.io/v1
+                kind: ClusterPolicy
+                metadata: {name: example}
+                spec: {validationFailureAction: Enforce, background: false, rules: [%s]}
+                """.formatted(Json.text(rule));
+    }
+}
