@@ -23,6 +23,7 @@ final class KyvernoPolicies {
     private static final String AUTOGEN = "pod-policies.kyverno.io/autogen-controllers";
     private static final String WEBHOOK = "webhookConfiguration";
     private static final String MUTATE = "mutate";
+    private static final String POD_SECURITY = "podSecurity";
     private static final String CEL = "cel";
     private static final String PRECONDITIONS = "preconditions";
     private static final String CONDITIONS = "matchConditions";
@@ -34,8 +35,9 @@ final class KyvernoPolicies {
 
     static PolicyDraft ofRule(Manifest source, JsonNode rule, KindResolver kinds) {
         JsonNode spec = source.object().path("spec");
-        JsonNode validate = rule.path("validate");
         String type = type(rule);
+        JsonNode validate =
+                type.equals(VerifyImagesRule.FIELD) ? rule.path(type).path(0) : rule.path("validate");
         requireAdmissionPolicy(spec);
         PolicyDraft draft = draft(source, type.equals(MUTATE), suffix(spec, rule));
         KyvernoMatch match = new KyvernoMatch(rule, kinds);
@@ -63,29 +65,25 @@ final class KyvernoPolicies {
         validate.at("/cel/variables")
                 .forEach(each -> draft.variables().reserve(each.path("name").asString("")));
         Scope scope = ContextEntries.addTo(new Scope(draft, kinds, match.targets(), operations, Map.of(), 0), rule);
-        if (type.equals(MUTATE)) {
-            MutateRule.translate(rule, scope);
-            draft.spec().put("reinvocationPolicy", "Never");
-            draft.bind(List.of());
-            return draft;
-        }
-        List<ObjectNode> bindings = bind(draft, spec, validate, match);
-        if (ValidateRule.TYPES.contains(type)) {
-            ValidateRule.translate(rule, scope, ignoresErrors);
-        } else {
+        List<ObjectNode> bindings =
+                draft.mutates() ? List.of(draft.bind(List.of())) : bind(draft, spec, validate, match);
+        if (!ValidateRule.TYPES.contains(type)) {
             draft.condition(
                     PRECONDITIONS, Condition.of(rule.path(PRECONDITIONS), scope).orFailure());
-            if (type.equals(CEL)) {
-                copyCel(rule, draft, bindings);
-                return draft;
-            }
-            PodSecurityRule.translate(validate.path(type), draft);
         }
-        // A rule that compares with the old object says nothing about whether that one was in violation.
-        draft.annotate(
-                PolicyObjects.ALLOW_EXISTING_VIOLATIONS,
-                String.valueOf(validate.path("allowExistingViolations").asBoolean(true)
-                        && !rule.toString().contains("oldObject")));
+        switch (type) {
+            case MUTATE -> MutateRule.translate(rule.path(type), scope);
+            case CEL -> copyCel(rule, draft, bindings);
+            case VerifyImagesRule.FIELD -> VerifyImagesRule.translate(Fields.list(rule, type), scope);
+            case POD_SECURITY -> PodSecurityRule.translate(validate.path(type), draft);
+            default -> ValidateRule.translate(rule, scope, ignoresErrors);
+        }
+        if (type.equals(POD_SECURITY) || ValidateRule.TYPES.contains(type)) {
+            // A rule that compares with the old object says nothing about whether that one was in violation.
+            boolean allowed = validate.path("allowExistingViolations").asBoolean(true)
+                    && !rule.toString().contains("oldObject");
+            draft.annotate(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, String.valueOf(allowed));
+        }
         return draft;
     }
 
@@ -94,7 +92,10 @@ final class KyvernoPolicies {
         if (Fields.isSet(rule.path("generate"))) {
             throw new NotConvertibleException("generate is not supported; write an operator instead");
         }
-        String action = Fields.isSet(rule.path(MUTATE)) ? MUTATE : "validate";
+        String action = Stream.of(MUTATE, VerifyImagesRule.FIELD)
+                .filter(each -> Fields.isSet(rule.path(each)))
+                .findFirst()
+                .orElse("validate");
         Fields.allowOnly(
                 rule,
                 "",
@@ -109,7 +110,7 @@ final class KyvernoPolicies {
                 "reportProperties");
         String type = action;
         if (action.equals("validate")) {
-            List<String> types = Stream.concat(ValidateRule.TYPES.stream(), Stream.of(CEL, "podSecurity"))
+            List<String> types = Stream.concat(ValidateRule.TYPES.stream(), Stream.of(CEL, POD_SECURITY))
                     .toList();
             Fields.allowOnly(
                     rule.path(action),

@@ -28,16 +28,14 @@ final class MutateRule {
 
     private MutateRule() {}
 
-    static void translate(JsonNode rule, Scope scope) {
-        JsonNode mutate = rule.path("mutate");
+    static void translate(JsonNode mutate, Scope scope) {
         if (Fields.isSet(mutate.path("targets"))) {
             throw new NotConvertibleException(
                     "with mutate.targets, it changes existing objects; write an operator instead");
         }
         Fields.allowOnly(mutate, "mutate", MERGE, JSON_PATCH, FOREACH, "mutateExistingOnPolicyUpdate");
         PolicyDraft draft = scope.draft();
-        draft.condition(
-                PRECONDITIONS, Condition.of(rule.path(PRECONDITIONS), scope).orFailure());
+        draft.spec().put("reinvocationPolicy", "Never");
         switch (Fields.oneOf(mutate, TYPES)) {
             case MERGE -> {
                 StrategicMerge.Result result = new StrategicMerge(scope, null).translate(mutate.path(MERGE));

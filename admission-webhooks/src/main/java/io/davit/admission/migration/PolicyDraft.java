@@ -146,9 +146,9 @@ final class PolicyDraft {
         if (format == PolicyImport.Format.RESOURCES) {
             return bindings.stream().map(this::resource).toList();
         }
-        if (Meta.of(policy).annotations().containsKey(PolicyObjects.LOOKUPS)) {
+        if (Meta.of(policy).annotations().containsKey(PolicyObjects.LOOKUPS) || spec().has(VerifyImagesRule.FIELD)) {
             throw new NotConvertibleException(
-                    "it reads other objects, which only the webhook service can do; omit --native");
+                    "it reads other objects or a registry, which only the webhook service can do; omit --native");
         }
         List<ObjectNode> objects = new ArrayList<>(List.of(policy));
         objects.addAll(bindings);
@@ -203,9 +203,11 @@ final class PolicyDraft {
     }
 
     private void guardValidations(String guard) {
-        if (spec().has("auditAnnotations")) {
-            throw new NotConvertibleException(
-                    "auditAnnotations cannot be combined with conditions that read variables or namespace labels");
+        for (String field : List.of("auditAnnotations", VerifyImagesRule.FIELD)) {
+            if (spec().has(field)) {
+                throw new NotConvertibleException(
+                        field + " cannot be combined with conditions that read variables or namespace labels");
+            }
         }
         declareGuard(guard);
         for (JsonNode each : spec().path("validations")) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.admission.migration.PolicyImport.Format;
 import io.davit.admission.migration.PolicyImport.Outcome;
+import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -147,6 +149,32 @@ class KyvernoRequestsTest {
         assertThat(labels(policies.write(null, pod("web"), "system:serviceaccount:ops:deployer")))
                 .isEqualTo(Map.of("tier", "front", "account", "deployer", "registry", "index.docker.io", "tag", "1"));
         assertThat(labels(policies.create(pod("cart")))).isEqualTo(Map.of("app", "cart"));
+    }
+
+    @Test
+    void verifiesImagesOnlyIfNoCheckIsLost() {
+        String key = """
+                -----BEGIN PUBLIC KEY-----
+                MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEwwZCs2M+b14K4GqcJ28OirK8EkAt
+                M/lIl7OovZi4l4ZWmneWNw3jbBGyGnRp+d/ldCnbH8T+EOtPp0rlZxq8TA==
+                -----END PUBLIC KEY-----""";
+        String policy = rule("""
+                verifyImages: [{imageReferences: ["registry.example.com/shop/*"],
+                  attestors: [{entries: [{keys: {publicKeys: %s, rekor: {ignoreTlog: true}}}]}]}]
+                """.formatted(Json.quote(key)));
+        Outcome outcome = ImportedPolicies.convert(policy).getFirst();
+        assertThat(outcome).matches(Outcome::isConverted);
+        assertThat(outcome.objects().getFirst().at("/spec/verifyImages"))
+                .isEqualTo(Json.parse("""
+                {"images": ["registry.example.com/shop/*"], "publicKeys": [%s], "pinDigest": true}""".formatted(Json.quote(key))));
+        assertThat(List.of(
+                        policy.replace("ignoreTlog: true", "ignoreTlog: false"),
+                        policy.replace("shop/*", "shop:v1*"),
+                        policy.replace("{entries:", "{count: 2, entries:"),
+                        policy.replace("attestors:", "mutateDigest: false, attestors:")))
+                .flatMap(ImportedPolicies::convert)
+                .hasSize(4)
+                .noneMatch(Outcome::isConverted);
     }
 
     @Test
