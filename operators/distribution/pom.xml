@@ -21,6 +21,8 @@
     <davit.registry></davit.registry>
     <!-- false omits the AOT caches, the only part of the build that is not reproducible. -->
     <davit.aot>true</davit.aot>
+    <!-- The version that Jib is built with. -->
+    <google-http-client.version>1.42.2</google-http-client.version>
   </properties>
 
   <dependencyManagement>
