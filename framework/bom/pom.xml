@@ -598,6 +598,17 @@
     </dependencies>
   </dependencyManagement>
 
+  <build>
+    <plugins>
+      <!-- Maven resolves the prefix of spotless:apply in the first module of the build. -->
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>3.11.0</version>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <!-- As in the root POM, which imports this one and so cannot be its parent. -->
     <profile>
