@@ -15,8 +15,8 @@ final class GcPacer {
     /** The share of one core below which the process is idle. */
     private static final double IDLE_CPU = 0.05;
 
-    /** Growth within this many pause durations of the last GC is a burst. Slower growth costs at most 2% of the time in pauses. */
-    private static final int BURST_PAUSES = 50;
+    /** A burst is growth within this multiple of the last GC's CPU time. Collecting slower growth costs at most 2% of a core. */
+    private static final int BURST_FACTOR = 50;
 
     private long baseline;
     private Duration burst = Duration.ofSeconds(10);
@@ -38,9 +38,9 @@ final class GcPacer {
         return committed >= baseline * (cpu < IDLE_CPU ? GROWTH_WHILE_IDLE : growthUnderLoad);
     }
 
-    /** Records the heap size after a full GC, and its duration. */
-    void collected(long committed, Duration pause) {
+    /** Records the heap size after a full GC, and its CPU time. */
+    void collected(long committed, Duration cost) {
         baseline = committed;
-        burst = pause.multipliedBy(BURST_PAUSES);
+        burst = cost.multipliedBy(BURST_FACTOR);
     }
 }

@@ -47,13 +47,18 @@ public final class HeapShrinker implements SmartLifecycle {
 
     private void check() {
         Duration before = cpuTime;
-        cpuTime = ProcessHandle.current().info().totalCpuDuration().orElse(before.plus(INTERVAL));
+        cpuTime = readCpuTime();
         double cores = (double) cpuTime.minus(before).toMillis() / INTERVAL.toMillis();
         if (pacer.isDue(runtime.totalMemory(), cores, INTERVAL)) {
-            long start = System.nanoTime();
             runtime.gc();
-            pacer.collected(runtime.totalMemory(), Duration.ofNanos(System.nanoTime() - start));
+            // The pause itself would also include the time for which the process was throttled.
+            pacer.collected(runtime.totalMemory(), readCpuTime().minus(cpuTime));
         }
+    }
+
+    /** Assumes one busy core where the operating system does not report it. */
+    private Duration readCpuTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElse(cpuTime.plus(INTERVAL));
     }
 
     @Override
