@@ -76,7 +76,7 @@ class KubernetesTest extends OnKubernetes {
     @Test
     @Order(3)
     void readsOnlyThePermittedObjects() throws IOException {
-        ObjectNode policy = guide("davit.io/lookups");
+        ObjectNode policy = guide("name: known-team");
         ObjectNode namespace =
                 Cluster.object("{apiVersion: v1, kind: Namespace, metadata: {name: a, labels: {team: red}}}");
         cluster.add(policy);
