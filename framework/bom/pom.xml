@@ -99,7 +99,7 @@
       </dependency>
       <dependency>
         <groupId>io.davit</groupId>
-        <artifactId>davit-snapshot</artifactId>
+        <artifactId>davit-etcd-file</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -189,7 +189,7 @@
       </dependency>
       <dependency>
         <groupId>io.davit</groupId>
-        <artifactId>davit-copies</artifactId>
+        <artifactId>davit-locations</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -209,17 +209,17 @@
       </dependency>
       <dependency>
         <groupId>io.davit</groupId>
-        <artifactId>davit-node</artifactId>
+        <artifactId>davit-kubelet</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.davit</groupId>
-        <artifactId>davit-containers</artifactId>
+        <artifactId>davit-cri</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.davit</groupId>
-        <artifactId>davit-metrics</artifactId>
+        <artifactId>davit-metrics-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -244,7 +244,7 @@
       </dependency>
       <dependency>
         <groupId>io.davit</groupId>
-        <artifactId>davit-balancer</artifactId>
+        <artifactId>davit-load-balancer</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-copies</artifactId>
+      <artifactId>davit-locations</artifactId>
     </dependency>
     <!-- the API server that each backup is restored into -->
     <dependency>

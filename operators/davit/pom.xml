@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-snapshot</artifactId>
+      <artifactId>davit-etcd-file</artifactId>
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
@@ -49,11 +49,11 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-node</artifactId>
+      <artifactId>davit-kubelet</artifactId>
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-containers</artifactId>
+      <artifactId>davit-cri</artifactId>
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
@@ -73,7 +73,7 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-metrics</artifactId>
+      <artifactId>davit-metrics-server</artifactId>
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
@@ -100,7 +100,7 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-balancer</artifactId>
+      <artifactId>davit-load-balancer</artifactId>
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>

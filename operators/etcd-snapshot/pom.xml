@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-copies</artifactId>
+      <artifactId>davit-locations</artifactId>
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-snapshot</artifactId>
+      <artifactId>davit-etcd-file</artifactId>
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>

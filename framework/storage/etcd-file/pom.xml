@@ -8,7 +8,7 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>davit-snapshot</artifactId>
+  <artifactId>davit-etcd-file</artifactId>
   <name>Davit etcd database files</name>
   <description>Reads, verifies and writes etcd database files without etcd.</description>
 

@@ -8,7 +8,7 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>davit-copies</artifactId>
+  <artifactId>davit-locations</artifactId>
   <name>Davit backup locations</name>
   <description>Shared support for the backup operators: schedules, locations, retention and pod exec.</description>
 

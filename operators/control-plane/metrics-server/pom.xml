@@ -8,7 +8,7 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>davit-metrics</artifactId>
+  <artifactId>davit-metrics-server</artifactId>
   <name>Davit metrics server</name>
   <description>The metrics.k8s.io API: node and pod resource usage for kubectl top and autoscalers.</description>
 

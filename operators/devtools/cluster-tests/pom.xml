@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-balancer</artifactId>
+      <artifactId>davit-load-balancer</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- recorded responses from clusters with controllers -->

@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-node</artifactId>
+      <artifactId>davit-kubelet</artifactId>
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>

@@ -8,7 +8,7 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>davit-containers</artifactId>
+  <artifactId>davit-cri</artifactId>
   <name>Davit CRI runtime</name>
   <description>The node agent on a CRI runtime such as containerd, with the node's pod network, Services, DNS and policies.</description>
 
@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-node</artifactId>
+      <artifactId>davit-kubelet</artifactId>
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>

@@ -8,7 +8,7 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>davit-node</artifactId>
+  <artifactId>davit-kubelet</artifactId>
   <name>Davit node agent</name>
   <description>The node agent, with a simulated container runtime.</description>
 

@@ -8,7 +8,7 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>davit-balancer</artifactId>
+  <artifactId>davit-load-balancer</artifactId>
   <name>Davit load balancer</name>
   <description>Serves a cluster's LoadBalancer Services, node ports and Ingresses on the local loopback interface.</description>
 

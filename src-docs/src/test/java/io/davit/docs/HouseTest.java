@@ -66,9 +66,9 @@ class HouseTest {
                     Room.BENCH.packages(),
                     "io.davit.operator.runtime.connection..",
                     "io.davit.app.local..",
-                    "io.davit.balancer.http..",
-                    "io.davit.node.server..",
-                    "io.davit.node.simulation.http..",
+                    "io.davit.loadbalancer.http..",
+                    "io.davit.kubelet.server..",
+                    "io.davit.kubelet.simulation.http..",
                     Room.GRPC.packages())
             .should()
             .dependOnClassesThat()
@@ -115,7 +115,7 @@ class HouseTest {
                     Room.BACKUP.packages(),
                     Room.ETCD_SNAPSHOT.packages(),
                     Room.HPA.packages(),
-                    Room.COPIES.packages(),
+                    Room.LOCATIONS.packages(),
                     Room.REPOSITORY.packages(),
                     Room.ADMISSION_WEBHOOKS.packages())
             .should()

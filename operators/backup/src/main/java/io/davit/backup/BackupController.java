@@ -2,12 +2,12 @@ package io.davit.backup;
 
 import static io.davit.operator.Resources.name;
 
-import io.davit.copies.FailureCause;
-import io.davit.copies.retention.RunOwnership;
-import io.davit.copies.schedule.ScheduleDecision;
-import io.davit.copies.schedule.TimeSuffix;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
+import io.davit.locations.FailureCause;
+import io.davit.locations.retention.RunOwnership;
+import io.davit.locations.schedule.ScheduleDecision;
+import io.davit.locations.schedule.TimeSuffix;
 import io.davit.operator.Check;
 import io.davit.operator.Desired;
 import io.davit.operator.External;

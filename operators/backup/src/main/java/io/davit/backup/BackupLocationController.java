@@ -2,9 +2,9 @@ package io.davit.backup;
 
 import io.davit.backup.catalog.StoredRunSynchronizer;
 import io.davit.backup.git.GitLocations;
-import io.davit.copies.FailureCause;
-import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.BackupLocation;
+import io.davit.locations.FailureCause;
+import io.davit.locations.location.LocationResolver;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Progress;

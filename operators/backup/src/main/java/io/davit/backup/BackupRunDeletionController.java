@@ -1,7 +1,7 @@
 package io.davit.backup;
 
-import io.davit.copies.TaskRetries;
 import io.davit.crds.backup.BackupRunDeletion;
+import io.davit.locations.TaskRetries;
 import io.davit.operator.Operator;
 import io.davit.operator.Ready;
 import io.davit.operator.Reported;

@@ -1,8 +1,8 @@
 package io.davit.backup;
 
-import io.davit.copies.schedule.ScheduleDecision;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
+import io.davit.locations.schedule.ScheduleDecision;
 import io.davit.model.cron.CronSchedule;
 import io.davit.model.text.TimeZones;
 import io.davit.operator.Now;

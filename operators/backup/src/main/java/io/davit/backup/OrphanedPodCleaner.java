@@ -2,10 +2,10 @@ package io.davit.backup;
 
 import io.davit.backup.capture.UncommittedSnapshots;
 import io.davit.backup.hook.BackupHooks;
-import io.davit.copies.FailureCause;
-import io.davit.copies.command.ExecPods;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
+import io.davit.locations.FailureCause;
+import io.davit.locations.command.ExecPods;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;

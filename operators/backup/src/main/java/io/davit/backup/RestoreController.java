@@ -1,8 +1,8 @@
 package io.davit.backup;
 
-import io.davit.copies.FailureCause;
-import io.davit.copies.TaskRetries;
 import io.davit.crds.backup.Restore;
+import io.davit.locations.FailureCause;
+import io.davit.locations.TaskRetries;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Ready;

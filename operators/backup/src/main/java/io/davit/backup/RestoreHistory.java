@@ -1,7 +1,7 @@
 package io.davit.backup;
 
-import io.davit.copies.BackupException;
 import io.davit.crds.backup.Restore;
+import io.davit.locations.BackupException;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;

@@ -1,12 +1,12 @@
 package io.davit.backup;
 
 import io.davit.backup.restore.ClusterRestorer;
-import io.davit.copies.TaskRetries;
-import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.Change;
 import io.davit.crds.backup.RestoreHooks;
+import io.davit.locations.TaskRetries;
+import io.davit.locations.location.LocationResolver;
 import io.davit.operator.TaskContext;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;

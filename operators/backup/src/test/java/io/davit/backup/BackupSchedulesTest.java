@@ -2,9 +2,9 @@ package io.davit.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.copies.schedule.ScheduleDecision;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.ConcurrencyPolicy;
+import io.davit.locations.schedule.ScheduleDecision;
 import io.davit.operator.Now;
 import java.time.Instant;
 import java.util.List;

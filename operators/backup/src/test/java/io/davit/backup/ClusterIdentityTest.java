@@ -2,7 +2,7 @@ package io.davit.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.copies.location.ClusterIdentity;
+import io.davit.locations.location.ClusterIdentity;
 import io.davit.model.json.Json;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Origin;

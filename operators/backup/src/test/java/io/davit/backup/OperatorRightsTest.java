@@ -3,8 +3,8 @@ package io.davit.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.copies.AccessChecker;
-import io.davit.copies.location.DefaultLocation;
+import io.davit.locations.AccessChecker;
+import io.davit.locations.location.DefaultLocation;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;

@@ -3,8 +3,8 @@ package io.davit.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
-import io.davit.copies.AccessChecker;
 import io.davit.crds.Manifests;
+import io.davit.locations.AccessChecker;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

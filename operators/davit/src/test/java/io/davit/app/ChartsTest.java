@@ -10,7 +10,7 @@ import io.davit.app.server.RunningServer;
 import io.davit.app.server.ServerAddresses;
 import io.davit.app.up.KubeconfigSecret;
 import io.davit.app.up.flags.ControllerNames;
-import io.davit.node.KubeletController;
+import io.davit.kubelet.KubeletController;
 import io.davit.scheduler.autoscaler.ScaleDownTimes;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,8 +1,5 @@
 package io.davit.etcd;
 
-import io.davit.copies.BackupException;
-import io.davit.copies.FailureCause;
-import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.etcd.change.ChangeLog;
@@ -13,6 +10,9 @@ import io.davit.etcd.copy.SnapshotSeries;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcd.member.MemberClient;
+import io.davit.locations.BackupException;
+import io.davit.locations.FailureCause;
+import io.davit.locations.location.LocationResolver;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.Run;

@@ -1,10 +1,10 @@
 package io.davit.etcd;
 
-import io.davit.copies.FailureCause;
 import io.davit.crds.etcd.EtcdMaintenance;
 import io.davit.etcd.maintenance.MaintenanceTask;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.MemberClient;
+import io.davit.locations.FailureCause;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Progress;

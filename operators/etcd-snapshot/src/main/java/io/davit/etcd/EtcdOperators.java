@@ -1,9 +1,9 @@
 package io.davit.etcd;
 
-import io.davit.copies.command.DataMover;
-import io.davit.copies.location.DefaultLocation;
-import io.davit.copies.location.LocationResolver;
 import io.davit.etcd.copy.EmbeddedStoreSource;
+import io.davit.locations.command.DataMover;
+import io.davit.locations.location.DefaultLocation;
+import io.davit.locations.location.LocationResolver;
 import io.davit.operator.Events;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.blobstore.FileBlobStore;

@@ -1,9 +1,9 @@
 package io.davit.etcd;
 
-import io.davit.copies.FailureCause;
-import io.davit.copies.TaskRetries;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.etcd.EtcdRestore;
+import io.davit.locations.FailureCause;
+import io.davit.locations.TaskRetries;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Ready;

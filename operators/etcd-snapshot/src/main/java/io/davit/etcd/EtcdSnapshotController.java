@@ -1,7 +1,7 @@
 package io.davit.etcd;
 
-import io.davit.copies.location.ClusterIdentity;
 import io.davit.crds.etcd.EtcdSnapshot;
+import io.davit.locations.location.ClusterIdentity;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Progress;

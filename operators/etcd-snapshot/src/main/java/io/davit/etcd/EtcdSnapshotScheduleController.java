@@ -2,16 +2,16 @@ package io.davit.etcd;
 
 import static io.davit.operator.Resources.name;
 
-import io.davit.copies.BackupException;
-import io.davit.copies.FailureCause;
-import io.davit.copies.retention.RunOwnership;
-import io.davit.copies.schedule.ScheduleDecision;
-import io.davit.copies.schedule.TimeSuffix;
 import io.davit.crds.backup.Backup.ConcurrencyPolicy;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.etcd.DeltaRecorder.RecorderStatus;
+import io.davit.locations.BackupException;
+import io.davit.locations.FailureCause;
+import io.davit.locations.retention.RunOwnership;
+import io.davit.locations.schedule.ScheduleDecision;
+import io.davit.locations.schedule.TimeSuffix;
 import io.davit.model.cron.CronSchedule;
 import io.davit.model.text.TimeZones;
 import io.davit.operator.Check;

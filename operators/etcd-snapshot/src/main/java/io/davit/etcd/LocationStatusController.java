@@ -2,9 +2,9 @@ package io.davit.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.davit.copies.FailureCause;
-import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.BackupLocation;
+import io.davit.locations.FailureCause;
+import io.davit.locations.location.LocationResolver;
 import io.davit.operator.RbacRule;
 import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;

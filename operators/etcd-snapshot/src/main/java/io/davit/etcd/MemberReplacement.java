@@ -1,11 +1,11 @@
 package io.davit.etcd;
 
-import io.davit.copies.command.DataMover;
 import io.davit.crds.etcd.EtcdConnection;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.MemberClient;
 import io.davit.etcd.member.MemberInfo;
+import io.davit.locations.command.DataMover;
 import io.davit.operator.Waiting;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;

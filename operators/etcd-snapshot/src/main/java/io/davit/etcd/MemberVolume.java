@@ -1,14 +1,14 @@
 package io.davit.etcd;
 
-import io.davit.copies.AccessChecker;
-import io.davit.copies.command.DataMover;
-import io.davit.copies.command.ExecPods;
-import io.davit.copies.command.HelperPod;
-import io.davit.copies.command.HelperPodSpecs;
-import io.davit.copies.command.RunningCommand;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.locations.AccessChecker;
+import io.davit.locations.command.DataMover;
+import io.davit.locations.command.ExecPods;
+import io.davit.locations.command.HelperPod;
+import io.davit.locations.command.HelperPodSpecs;
+import io.davit.locations.command.RunningCommand;
 import io.davit.operator.Waiting;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;

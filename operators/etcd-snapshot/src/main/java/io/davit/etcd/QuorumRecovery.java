@@ -1,7 +1,5 @@
 package io.davit.etcd;
 
-import io.davit.copies.command.DataMover;
-import io.davit.copies.location.LocationResolver;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.copy.EtcdSnapshotRepository;
 import io.davit.etcd.copy.RecoveryPoint;
@@ -11,6 +9,8 @@ import io.davit.etcd.copy.SnapshotSeries;
 import io.davit.etcd.datadir.DataDirectoryWriter;
 import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.member.EtcdException;
+import io.davit.locations.command.DataMover;
+import io.davit.locations.location.LocationResolver;
 import io.davit.repository.Repository;
 import io.davit.repository.run.RunId;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,12 +1,12 @@
 package io.davit.etcd;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.davit.copies.BackupException;
-import io.davit.copies.FailureCause;
-import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.locations.BackupException;
+import io.davit.locations.FailureCause;
+import io.davit.locations.location.LocationResolver;
 import io.davit.operator.Resources;
 import io.davit.operator.client.KubernetesClients;
 import io.davit.repository.Journal;

@@ -1,13 +1,13 @@
 package io.davit.etcd;
 
-import io.davit.copies.location.LocationResolver;
-import io.davit.copies.retention.RetentionPolicy;
-import io.davit.copies.retention.RunOwnership;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.etcd.copy.EtcdSnapshotRepository;
 import io.davit.etcd.copy.SnapshotMetadata;
 import io.davit.etcd.copy.SnapshotSeries;
+import io.davit.locations.location.LocationResolver;
+import io.davit.locations.retention.RetentionPolicy;
+import io.davit.locations.retention.RunOwnership;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;

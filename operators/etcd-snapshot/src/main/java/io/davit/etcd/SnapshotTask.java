@@ -1,8 +1,5 @@
 package io.davit.etcd;
 
-import io.davit.copies.FailureCause;
-import io.davit.copies.TaskRetries;
-import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.etcd.EtcdConnection;
 import io.davit.crds.etcd.EtcdSnapshot;
@@ -14,6 +11,9 @@ import io.davit.etcd.copy.SnapshotMetadata;
 import io.davit.etcd.copy.SnapshotSeries;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.MemberClient;
+import io.davit.locations.FailureCause;
+import io.davit.locations.TaskRetries;
+import io.davit.locations.location.LocationResolver;
 import io.davit.operator.Stalled;
 import io.davit.operator.TaskContext;
 import io.davit.operator.Waiting;

@@ -7,7 +7,7 @@ import io.davit.backup.BackupRunController;
 import io.davit.backup.BackupRunDeletionController;
 import io.davit.backup.OrphanedPodCleaner;
 import io.davit.backup.RestoreController;
-import io.davit.copies.location.DefaultLocation;
+import io.davit.locations.location.DefaultLocation;
 import io.davit.operator.Events;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,6 +1,6 @@
 package io.davit.backup.application;
 
-import io.davit.copies.command.DataMover;
+import io.davit.locations.command.DataMover;
 import io.davit.repository.restic.ResticServer;
 import java.net.InetAddress;
 import java.time.Clock;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectJson;
-import io.davit.copies.BackupException;
+import io.davit.locations.BackupException;
 import io.davit.repository.restic.StoredVolume;
 import io.davit.repository.restic.VolumeWriter;
 import io.davit.repository.run.RunWriter;

@@ -2,7 +2,7 @@ package io.davit.backup.capture;
 
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
-import io.davit.copies.command.ExecPods;
+import io.davit.locations.command.ExecPods;
 import java.util.Map;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package io.davit.backup.capture;
 
-import io.davit.copies.BackupException;
 import io.davit.crds.backup.Backup.Source;
+import io.davit.locations.BackupException;
 import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.Namespace;
 import java.util.HashSet;

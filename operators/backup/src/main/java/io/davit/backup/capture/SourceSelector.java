@@ -2,9 +2,9 @@ package io.davit.backup.capture;
 
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.ResourceFilter;
-import io.davit.copies.BackupException;
 import io.davit.crds.backup.Backup.Source;
 import io.davit.crds.backup.BackupRun.MissingResource;
+import io.davit.locations.BackupException;
 import io.davit.operator.client.ApiResource;
 import io.davit.operator.client.ApiResources;
 import io.davit.operator.client.LabelSelectors;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
-import io.davit.copies.FailureCause;
+import io.davit.locations.FailureCause;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;

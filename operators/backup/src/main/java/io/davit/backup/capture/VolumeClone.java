@@ -2,9 +2,9 @@ package io.davit.backup.capture;
 
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
-import io.davit.copies.BackupException;
-import io.davit.copies.command.HelperPodSpecs;
-import io.davit.copies.command.PodPlacement;
+import io.davit.locations.BackupException;
+import io.davit.locations.command.HelperPodSpecs;
+import io.davit.locations.command.PodPlacement;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

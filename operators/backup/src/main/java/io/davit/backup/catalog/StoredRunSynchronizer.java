@@ -1,9 +1,9 @@
 package io.davit.backup.catalog;
 
-import io.davit.copies.FailureCause;
-import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.StoredRun;
+import io.davit.locations.FailureCause;
+import io.davit.locations.location.LocationResolver;
 import io.davit.operator.RbacRule;
 import io.davit.operator.Resources;
 import io.davit.operator.client.ClusterClient;

@@ -12,7 +12,7 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
  * Detects volume archives that lost their end in transit. Their hashes are those of the truncated data, and tar accepts
  * one that ends between two files.
  *
- * @see io.davit.copies.command.AcknowledgedCommand
+ * @see io.davit.locations.command.AcknowledgedCommand
  */
 public final class TruncatedArchives {
 

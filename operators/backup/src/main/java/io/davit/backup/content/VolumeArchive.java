@@ -1,7 +1,7 @@
 package io.davit.backup.content;
 
-import io.davit.copies.command.PodUser;
-import io.davit.copies.command.Tar;
+import io.davit.locations.command.PodUser;
+import io.davit.locations.command.Tar;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.davit.backup.git;
 
-import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupLocation;
+import io.davit.locations.location.LocationResolver;
 import io.davit.operator.Resources;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunWriter;

@@ -1,7 +1,7 @@
 package io.davit.backup.git;
 
-import io.davit.copies.BackupException;
 import io.davit.crds.backup.BackupLocation;
+import io.davit.locations.BackupException;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.davit.backup.hook;
 
-import io.davit.copies.AccessChecker;
-import io.davit.copies.FailureCause;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Hook;
+import io.davit.locations.AccessChecker;
+import io.davit.locations.FailureCause;
 import io.davit.operator.Resources;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,11 +1,11 @@
 package io.davit.backup.hook;
 
-import io.davit.copies.BackupException;
-import io.davit.copies.Disruptions;
-import io.davit.copies.command.ExecPods;
-import io.davit.copies.command.PodContainer;
-import io.davit.copies.command.RunningCommand;
 import io.davit.crds.backup.Hook;
+import io.davit.locations.BackupException;
+import io.davit.locations.Disruptions;
+import io.davit.locations.command.ExecPods;
+import io.davit.locations.command.PodContainer;
+import io.davit.locations.command.RunningCommand;
 import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;

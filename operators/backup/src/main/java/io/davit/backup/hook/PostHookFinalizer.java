@@ -1,7 +1,7 @@
 package io.davit.backup.hook;
 
-import io.davit.copies.BackupException;
 import io.davit.crds.backup.Backup;
+import io.davit.locations.BackupException;
 import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

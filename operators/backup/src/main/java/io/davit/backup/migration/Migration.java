@@ -2,9 +2,9 @@ package io.davit.backup.migration;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.ObjectPath;
-import io.davit.copies.BackupException;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.RestorePatch;
+import io.davit.locations.BackupException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package io.davit.backup.migration;
 
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
-import io.davit.copies.BackupException;
 import io.davit.crds.backup.RestorePatch;
 import io.davit.crds.backup.RestorePatch.Type;
 import io.davit.kinds.codec.KindCodec;
 import io.davit.kinds.codec.YamlBody;
 import io.davit.kinds.type.BuiltInSchemas;
+import io.davit.locations.BackupException;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;

@@ -7,7 +7,7 @@ import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPage;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.SpooledList;
-import io.davit.copies.BackupException;
+import io.davit.locations.BackupException;
 import io.davit.operator.client.ApiResource;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.crypto.Spool;

@@ -1,11 +1,11 @@
 package io.davit.backup.restore;
 
 import io.davit.backup.progress.TransferPosition;
-import io.davit.copies.command.FileProblems;
-import io.davit.copies.command.Restic;
-import io.davit.copies.command.ResticTransfer;
-import io.davit.copies.command.Tar;
-import io.davit.copies.command.VolumeFiles;
+import io.davit.locations.command.FileProblems;
+import io.davit.locations.command.Restic;
+import io.davit.locations.command.ResticTransfer;
+import io.davit.locations.command.Tar;
+import io.davit.locations.command.VolumeFiles;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.index.Entry;
 import io.davit.repository.restic.StoredVolume;

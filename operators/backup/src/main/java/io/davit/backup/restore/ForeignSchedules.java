@@ -3,7 +3,7 @@ package io.davit.backup.restore;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
-import io.davit.copies.location.ClusterIdentity;
+import io.davit.locations.location.ClusterIdentity;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
 import io.davit.repository.restic.StoredVolume;

@@ -1,9 +1,9 @@
 package io.davit.backup.restore;
 
-import io.davit.copies.FailureCause;
-import io.davit.copies.command.ExecPods;
-import io.davit.copies.command.PodContainer;
 import io.davit.crds.backup.Hook;
+import io.davit.locations.FailureCause;
+import io.davit.locations.command.ExecPods;
+import io.davit.locations.command.PodContainer;
 import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.OwnerReference;

@@ -1,6 +1,6 @@
 package io.davit.backup.restore;
 
-import io.davit.copies.BackupException;
+import io.davit.locations.BackupException;
 import io.davit.repository.index.Entry;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;

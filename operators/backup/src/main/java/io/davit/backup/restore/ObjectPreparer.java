@@ -8,7 +8,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.migration.Migration;
 import io.davit.backup.migration.StorageClassMapping;
 import io.davit.backup.restore.PlannedAction.Changes;
-import io.davit.copies.BackupException;
+import io.davit.locations.BackupException;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -4,7 +4,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.restore.ObjectWriter.Result;
 import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.backup.restore.RestoreProgress.Outcome;
-import io.davit.copies.Disruptions;
+import io.davit.locations.Disruptions;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.HashSet;

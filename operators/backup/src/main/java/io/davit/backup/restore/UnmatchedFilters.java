@@ -2,7 +2,7 @@ package io.davit.backup.restore;
 
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ResourceFilter;
-import io.davit.copies.BackupException;
+import io.davit.locations.BackupException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.migration.StorageClassMapping;
 import io.davit.backup.restore.PlannedAction.Action;
-import io.davit.copies.BackupException;
+import io.davit.locations.BackupException;
 import io.davit.repository.crypto.Spool;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
-import io.davit.copies.BackupException;
+import io.davit.locations.BackupException;
 import io.davit.repository.crypto.Spool;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.RunReader;

@@ -1,7 +1,7 @@
 package io.davit.backup.restore;
 
 import io.davit.backup.restore.PlannedAction.Action;
-import io.davit.copies.AccessChecker;
+import io.davit.locations.AccessChecker;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributes;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -5,7 +5,7 @@ import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.TruncatedArchives;
 import io.davit.backup.restore.TrialRestore;
-import io.davit.copies.BackupException;
+import io.davit.locations.BackupException;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.index.Entry;

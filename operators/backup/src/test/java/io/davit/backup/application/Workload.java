@@ -1,9 +1,9 @@
 package io.davit.backup.application;
 
-import io.davit.copies.command.PodContainer;
-import io.davit.copies.command.RunningCommand;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
+import io.davit.locations.command.PodContainer;
+import io.davit.locations.command.RunningCommand;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;

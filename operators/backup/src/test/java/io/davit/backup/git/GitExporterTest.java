@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.backup.content.MissingResources;
-import io.davit.copies.BackupException;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.BackupRun.MissingResource;
+import io.davit.locations.BackupException;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunWriter;

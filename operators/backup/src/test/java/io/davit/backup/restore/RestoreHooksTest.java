@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.backup.BackupFixtures;
-import io.davit.copies.command.PodContainer;
-import io.davit.copies.command.RunningCommand;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.RestoreHooks;
 import io.davit.crds.backup.RestoreHooks.Phase;
 import io.davit.crds.backup.Transfer;
+import io.davit.locations.command.PodContainer;
+import io.davit.locations.command.RunningCommand;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.LabelSelector;

@@ -6,7 +6,7 @@ import io.davit.app.cli.Logging;
 import io.davit.app.cli.NamespaceOption;
 import io.davit.app.client.ClientConfig;
 import io.davit.app.client.RawApiClient;
-import io.davit.copies.schedule.TimeSuffix;
+import io.davit.locations.schedule.TimeSuffix;
 import io.davit.model.json.Json;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.davit.app.network;
 
-import io.davit.containers.linux.HostInfo;
+import io.davit.cri.linux.HostInfo;
 import io.davit.model.name.Cidr;
 import io.davit.model.name.Ip;
 import java.net.NetworkInterface;

@@ -2,7 +2,7 @@ package io.davit.app.node;
 
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
-import io.davit.containers.ImageArchive;
+import io.davit.cri.ImageArchive;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

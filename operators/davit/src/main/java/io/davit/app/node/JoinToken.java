@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.app.client.ClientConfig;
 import io.davit.app.client.RawApiClient;
-import io.davit.containers.linux.NodeException;
+import io.davit.cri.linux.NodeException;
 import io.davit.pki.ClientTls;
 import io.davit.pki.PinnedAuthority;
 import java.io.IOException;

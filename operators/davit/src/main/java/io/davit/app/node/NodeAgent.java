@@ -3,10 +3,10 @@ package io.davit.app.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.app.client.ClientException;
-import io.davit.containers.ContainerNode;
-import io.davit.containers.linux.NodeException;
-import io.davit.containers.settings.NodeSettings;
 import io.davit.controllers.ControlPlane;
+import io.davit.cri.ContainerNode;
+import io.davit.cri.linux.NodeException;
+import io.davit.cri.settings.NodeSettings;
 import io.davit.pki.Kubeconfig;
 import io.davit.pki.Pem;
 import io.fabric8.kubernetes.client.Config;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.app.client.ClientConfig;
 import io.davit.app.client.RawApiClient;
-import io.davit.containers.linux.NodeException;
-import io.davit.node.NodeAccounts;
+import io.davit.cri.linux.NodeException;
+import io.davit.kubelet.NodeAccounts;
 import io.davit.pki.Credential;
 import io.davit.pki.KeyRequest;
 import io.davit.pki.Kubeconfig;

@@ -2,9 +2,9 @@ package io.davit.app.node;
 
 import io.davit.app.client.RawApiClient;
 import io.davit.app.server.BundledManifests;
-import io.davit.containers.linux.NodeException;
+import io.davit.cri.linux.NodeException;
+import io.davit.kubelet.NodeAccounts;
 import io.davit.model.json.Json;
-import io.davit.node.NodeAccounts;
 import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.ArrayNode;

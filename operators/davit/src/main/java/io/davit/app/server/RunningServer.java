@@ -8,7 +8,7 @@ import io.davit.apiserver.security.StaticToken;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cluster.ClusterMember;
 import io.davit.controllers.certificates.CsrSigningController;
-import io.davit.copies.location.DefaultLocation;
+import io.davit.locations.location.DefaultLocation;
 import io.davit.operator.controller.Controller;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;

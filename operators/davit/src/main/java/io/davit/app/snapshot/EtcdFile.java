@@ -1,7 +1,7 @@
 package io.davit.app.snapshot;
 
-import io.davit.snapshot.EtcdDatabase;
-import io.davit.snapshot.Finding;
+import io.davit.etcdfile.EtcdDatabase;
+import io.davit.etcdfile.Finding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

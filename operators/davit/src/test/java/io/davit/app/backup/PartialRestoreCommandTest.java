@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.app.Davit;
 import io.davit.app.server.RunningServer;
 import io.davit.app.server.ServerAddresses;
-import io.davit.copies.location.DefaultLocation;
+import io.davit.locations.location.DefaultLocation;
 import io.davit.model.json.Json;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.FileBlobStore;

@@ -8,6 +8,7 @@ import io.davit.etcd.copy.RecoveryPoints;
 import io.davit.etcd.copy.RecoveryTarget;
 import io.davit.etcd.datadir.RevisionHash;
 import io.davit.etcd.member.KeyValueHash;
+import io.davit.etcdfile.EtcdDatabase;
 import io.davit.model.json.Json;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.FileBlobStore;
@@ -16,7 +17,6 @@ import io.davit.repository.run.Origin;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
-import io.davit.snapshot.EtcdDatabase;
 import io.davit.storage.Archive;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,7 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
 class EtcdCommandTest {
 
     private static final Path RECORDED =
-            Path.of("../../framework/storage/etcd-file/src/test/resources/io/davit/snapshot/etcd-3.6.db.gz");
+            Path.of("../../framework/storage/etcd-file/src/test/resources/io/davit/etcdfile/etcd-3.6.db.gz");
 
     private final StringWriter said = new StringWriter();
     private long revision;

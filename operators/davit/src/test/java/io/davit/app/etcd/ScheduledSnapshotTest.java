@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.app.Davit;
 import io.davit.app.server.RunningServer;
 import io.davit.app.server.ServerAddresses;
-import io.davit.copies.location.DefaultLocation;
+import io.davit.locations.location.DefaultLocation;
 import io.davit.storage.compaction.CompactionSchedule;
 import io.davit.storage.embedded.EmbeddedStore;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;

@@ -3,7 +3,7 @@ package io.davit.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.node.TestMachine.Daemon;
-import io.davit.containers.linux.HostInfo;
+import io.davit.cri.linux.HostInfo;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

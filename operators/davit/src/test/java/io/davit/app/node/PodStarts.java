@@ -1,10 +1,10 @@
 package io.davit.app.node;
 
-import io.davit.containers.cri.CriClient;
-import io.davit.containers.cri.CriProto.ContainerConfig;
-import io.davit.containers.cri.CriProto.Mount;
-import io.davit.containers.cri.CriProto.PodSandboxConfig;
-import io.davit.containers.pods.SecurityContextMapper;
+import io.davit.cri.api.CriClient;
+import io.davit.cri.api.CriProto.ContainerConfig;
+import io.davit.cri.api.CriProto.Mount;
+import io.davit.cri.api.CriProto.PodSandboxConfig;
+import io.davit.cri.pods.SecurityContextMapper;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

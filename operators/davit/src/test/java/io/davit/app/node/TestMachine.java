@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
 import io.davit.await.Await;
-import io.davit.containers.linux.HostInfo;
-import io.davit.containers.linux.ProcessRunner;
+import io.davit.cri.linux.HostInfo;
+import io.davit.cri.linux.ProcessRunner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

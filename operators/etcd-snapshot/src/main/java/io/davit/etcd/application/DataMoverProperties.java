@@ -1,6 +1,6 @@
 package io.davit.etcd.application;
 
-import io.davit.copies.command.DataMover;
+import io.davit.locations.command.DataMover;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;

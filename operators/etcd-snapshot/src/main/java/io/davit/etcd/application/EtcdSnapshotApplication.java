@@ -1,12 +1,12 @@
 package io.davit.etcd.application;
 
-import io.davit.copies.location.DefaultLocation;
 import io.davit.etcd.EtcdMaintenanceController;
 import io.davit.etcd.EtcdOperators;
 import io.davit.etcd.EtcdRestoreController;
 import io.davit.etcd.EtcdSnapshotController;
 import io.davit.etcd.EtcdSnapshotScheduleController;
 import io.davit.etcd.LocationStatusController;
+import io.davit.locations.location.DefaultLocation;
 import io.davit.operator.Events;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -7,7 +7,7 @@ import io.davit.etcd.change.ChangesProto.StoredChange;
 import io.davit.etcd.change.ChangesProto.StoredLink;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
-import io.davit.snapshot.RevisionKey;
+import io.davit.etcdfile.RevisionKey;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

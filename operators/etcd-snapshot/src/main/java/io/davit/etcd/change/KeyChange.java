@@ -1,7 +1,7 @@
 package io.davit.etcd.change;
 
 import com.google.protobuf.ByteString;
-import io.davit.snapshot.RevisionKey;
+import io.davit.etcdfile.RevisionKey;
 import io.etcd.jetcd.api.KeyValue;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.davit.etcd.datadir;
 
 import io.davit.etcd.member.KeyValueHash;
-import io.davit.snapshot.EtcdDatabase;
-import io.davit.snapshot.RevisionKey;
+import io.davit.etcdfile.EtcdDatabase;
+import io.davit.etcdfile.RevisionKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;

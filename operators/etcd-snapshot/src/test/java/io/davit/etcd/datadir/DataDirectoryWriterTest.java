@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.etcd.change.ChangeSet;
 import io.davit.etcd.member.KeyValueHash;
 import io.davit.etcd.member.MemberClient;
-import io.davit.snapshot.EtcdDatabase;
+import io.davit.etcdfile.EtcdDatabase;
 import io.davit.storage.etcd.EtcdServer;
 import io.davit.storage.etcd.NeedsEtcd;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
-import io.davit.copies.location.DefaultLocation;
+import io.davit.locations.location.DefaultLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.davit.app.up.flags;
 
 import io.davit.apiserver.files.TextFiles;
 import io.davit.app.cli.CommandException;
-import io.davit.node.KubeletController;
+import io.davit.kubelet.KubeletController;
 import io.fabric8.kubernetes.api.model.Node;
 import java.nio.file.Files;
 import java.nio.file.Path;

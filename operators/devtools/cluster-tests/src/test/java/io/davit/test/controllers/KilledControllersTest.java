@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
 import io.davit.controllers.ControlPlane;
-import io.davit.node.KubeletController;
-import io.davit.node.simulation.SimulatedRuntime;
+import io.davit.kubelet.KubeletController;
+import io.davit.kubelet.simulation.SimulatedRuntime;
 import io.davit.operator.controller.Controller;
 import io.davit.scheduler.Scheduler;
 import io.davit.test.DavitExtension;

@@ -3,9 +3,9 @@ package io.davit.test.controllers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.controllers.ControlPlane;
-import io.davit.node.KubeletController;
-import io.davit.node.simulation.SimulatedRuntime;
-import io.davit.node.volumes.LocalVolumeProvisioner;
+import io.davit.kubelet.KubeletController;
+import io.davit.kubelet.simulation.SimulatedRuntime;
+import io.davit.kubelet.volumes.LocalVolumeProvisioner;
 import io.davit.operator.controller.Controller;
 import io.davit.scheduler.Scheduler;
 import io.davit.test.DavitExtension;

@@ -1,0 +1,120 @@
+package io.davit.etcdfile;
+
+import io.davit.etcdfile.Finding.Kind;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A bbolt meta page. The first two pages each hold one, so that the database survives the corruption of either.
+ *
+ * @param root the root page of the bucket that lists all buckets
+ * @param freelist the freelist page; {@link #NO_FREELIST} if there is none, which is usual for etcd
+ * @param pages the number of pages
+ * @param transaction the transaction ID; the meta page with the higher ID is newer
+ * @param valid whether the checksum matches
+ */
+record BoltMeta(int pageSize, long root, long freelist, long pages, long transaction, boolean valid) {
+
+    static final long NO_FREELIST = -1;
+
+    private static final int MAGIC = 0xED0CDAED;
+    private static final int VERSION = 2;
+    private static final int SIZE = 64;
+
+    /** The offset of the checksum, which comes last and covers all preceding bytes. */
+    private static final int CHECKSUM = SIZE - Long.BYTES;
+
+    private static final int SMALLEST_PAGE = 1024;
+    private static final int LARGEST_PAGE = 64 * 1024;
+
+    /** Returns the valid meta page with the highest transaction ID. */
+    static BoltMeta newest(SnapshotFile file) {
+        BoltMeta newest = null;
+        for (BoltMeta meta : all(file)) {
+            if (meta.valid && (newest == null || meta.transaction > newest.transaction)) {
+                newest = meta;
+            }
+        }
+        if (newest == null) {
+            throw file.wrong(
+                    Kind.NOT_A_SNAPSHOT,
+                    file.databaseSize() == 0
+                            ? "is not an etcd snapshot: it is empty"
+                            : "is not an etcd snapshot, or its first two pages are damaged");
+        }
+        return newest;
+    }
+
+    /** Returns the problem with one meta page, if only the other one is readable. */
+    static Optional<Finding> damage(SnapshotFile file, BoltMeta newest) {
+        for (long at : new long[] {0, newest.pageSize}) {
+            Optional<BoltMeta> meta = at(file, at);
+            if (meta.isEmpty() || !meta.get().valid) {
+                return Optional.of(
+                        file.damaged(at, "this meta page has an invalid checksum; the other meta page is valid")
+                                .finding());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<BoltMeta> all(SnapshotFile file) {
+        List<BoltMeta> all = new ArrayList<>();
+        at(file, 0).ifPresent(all::add);
+        for (int size = SMALLEST_PAGE; size <= LARGEST_PAGE; size *= 2) {
+            int expected = size;
+            at(file, size).filter(meta -> meta.pageSize == expected).ifPresent(all::add);
+        }
+        return all;
+    }
+
+    private static Optional<BoltMeta> at(SnapshotFile file, long page) {
+        long at = page + BoltPage.HEADER;
+        if (file.databaseSize() < at + SIZE || (int) file.u32(at) != MAGIC || file.u32(at + 4) != VERSION) {
+            return Optional.empty();
+        }
+        long pageSize = file.u32(at + 8);
+        long pages = file.s64(at + 40);
+        boolean sane = pageSize >= SMALLEST_PAGE
+                && pageSize <= LARGEST_PAGE
+                && Long.bitCount(pageSize) == 1
+                && pages > 0
+                && pages <= Integer.MAX_VALUE;
+        return Optional.of(new BoltMeta(
+                (int) pageSize,
+                file.s64(at + 16),
+                file.s64(at + 32),
+                pages,
+                file.s64(at + 48),
+                sane && file.s64(at + CHECKSUM) == fnv(file.bytes(at, CHECKSUM))));
+    }
+
+    /** Returns the encoded form, which follows the page header. */
+    byte[] bytes() {
+        ByteBuffer bytes = ByteBuffer.allocate(SIZE)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(MAGIC)
+                .putInt(VERSION)
+                .putInt(pageSize)
+                .putInt(0)
+                .putLong(root)
+                .putLong(0)
+                .putLong(freelist)
+                .putLong(pages)
+                .putLong(transaction);
+        return bytes.putLong(fnv(Arrays.copyOf(bytes.array(), CHECKSUM))).array();
+    }
+
+    /** FNV-1a with 64 bits. */
+    private static long fnv(byte[] bytes) {
+        long hash = 0xcbf29ce484222325L;
+        for (byte b : bytes) {
+            hash = (hash ^ (b & 0xff)) * 0x100000001b3L;
+        }
+        return hash;
+    }
+}

@@ -1,0 +1,173 @@
+package io.davit.etcdfile;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a bbolt database from sorted entries in a single pass. The result has no free pages, like a defragmented
+ * database.
+ *
+ * <p>The file consists of two meta pages, an empty freelist, and the B+ trees of all buckets, written bottom-up.
+ * Numbers are little-endian.
+ *
+ * @see <a href="https://github.com/etcd-io/bbolt/blob/main/internal/common/page.go">bbolt's pages</a>
+ */
+public final class BoltWriter implements Closeable {
+
+    private static final int PAGE = 4096;
+    private static final long FREELIST_PAGE = 2;
+
+    private final FileChannel file;
+    private final Map<String, Long> buckets = new TreeMap<>();
+    private long next = FREELIST_PAGE + 1;
+
+    /**
+     * @param path the file to create, which must not exist
+     */
+    public BoltWriter(Path path) throws IOException {
+        this.file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    }
+
+    /** A key with its value in a leaf page, or with its child page ID in a branch page. */
+    private record Element(byte[] key, byte[] value, long page, int flags) {
+        int size() {
+            return BoltPage.ELEMENT + key.length + value.length;
+        }
+    }
+
+    /** Accepts the entries of one bucket, in key order. */
+    public final class Bucket implements Closeable {
+
+        private final String name;
+        private final Level leaves = new Level(BoltPage.LEAF);
+
+        private Bucket(String name) {
+            this.name = name;
+        }
+
+        public void put(byte[] key, byte[] value) throws IOException {
+            leaves.add(new Element(key, value, 0, 0));
+        }
+
+        @Override
+        public void close() throws IOException {
+            buckets.put(name, leaves.finish());
+        }
+    }
+
+    /** Starts a bucket. The previous one must be closed. */
+    public Bucket bucket(String name) {
+        return new Bucket(name);
+    }
+
+    /** One level of a B+ tree. Only its last page is held in memory. */
+    private final class Level {
+
+        private final int type;
+        private final List<Element> open = new ArrayList<>();
+        private @Nullable Level above;
+        private int size = BoltPage.HEADER;
+
+        Level(int type) {
+            this.type = type;
+        }
+
+        void add(Element element) throws IOException {
+            if (!open.isEmpty() && size + element.size() > PAGE) {
+                write();
+            }
+            open.add(element);
+            size += element.size();
+        }
+
+        /** Writes the current page, and returns the parent level. */
+        private Level write() throws IOException {
+            Level parent = above == null ? new Level(BoltPage.BRANCH) : above;
+            above = parent;
+            parent.add(new Element(open.getFirst().key(), new byte[0], writePage(type, open, size), 0));
+            open.clear();
+            size = BoltPage.HEADER;
+            return parent;
+        }
+
+        /** Writes the remaining pages of this level and those above it, and returns the ID of the root page. */
+        long finish() throws IOException {
+            return above == null ? writePage(type, open, size) : write().finish();
+        }
+    }
+
+    /** Writes a page. Each element header holds the relative offset of its key, and each value follows its key. */
+    private long writePage(int type, List<Element> elements, int size) throws IOException {
+        int pages = Math.ceilDiv(size, PAGE);
+        ByteBuffer page = page(next, type, elements.size(), pages - 1);
+        int data = BoltPage.HEADER + elements.size() * BoltPage.ELEMENT;
+        for (Element element : elements) {
+            int position = data - page.position();
+            if (type == BoltPage.BRANCH) {
+                page.putInt(position).putInt(element.key().length).putLong(element.page());
+            } else {
+                page.putInt(element.flags())
+                        .putInt(position)
+                        .putInt(element.key().length)
+                        .putInt(element.value().length);
+            }
+            data += element.key().length + element.value().length;
+        }
+        elements.forEach(element -> page.put(element.key()).put(element.value()));
+        long number = next;
+        next += pages;
+        write(number, page);
+        return number;
+    }
+
+    private static ByteBuffer page(long number, int type, int count, int overflow) {
+        return ByteBuffer.allocate((overflow + 1) * PAGE)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(number)
+                .putShort((short) type)
+                .putShort((short) count)
+                .putInt(overflow);
+    }
+
+    private void write(long number, ByteBuffer page) throws IOException {
+        ByteBuffer bytes = page.rewind();
+        for (long position = number * PAGE; bytes.hasRemaining(); ) {
+            position += file.write(bytes, position);
+        }
+    }
+
+    /** Completes the file and syncs it to disk. */
+    public void finish() throws IOException {
+        Level root = new Level(BoltPage.LEAF);
+        for (Map.Entry<String, Long> bucket : buckets.entrySet()) {
+            byte[] header = ByteBuffer.allocate(BoltPage.HEADER)
+                    .order(ByteOrder.LITTLE_ENDIAN)
+                    .putLong(bucket.getValue())
+                    .array();
+            root.add(new Element(bucket.getKey().getBytes(StandardCharsets.UTF_8), header, 0, BoltPage.BUCKET));
+        }
+        long top = root.finish();
+        write(FREELIST_PAGE, page(FREELIST_PAGE, BoltPage.FREELIST, 0, 0));
+        for (int copy = 0; copy < 2; copy++) {
+            BoltMeta meta = new BoltMeta(PAGE, top, FREELIST_PAGE, next, copy, true);
+            write(copy, page(copy, BoltPage.META, 0, 0).put(meta.bytes()));
+        }
+        file.force(true);
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

@@ -1,0 +1,135 @@
+package io.davit.etcdfile;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+
+/**
+ * Iterates over the keys of a bbolt bucket in order. It checks exactly the invariants that etcd needs to find them, so
+ * it fails only on real corruption.
+ */
+final class BucketCursor {
+
+    private final PageTraversal pages;
+    private final SnapshotFile file;
+    private final Deque<Step> steps = new ArrayDeque<>();
+
+    /** The lower bound for the next key: the previous key, or the key in the parent branch. */
+    private byte[] last = {};
+
+    private boolean mayEqualLast = true;
+    private BoltPage page;
+    private int element = -1;
+
+    BucketCursor(PageTraversal pages, BoltPage root) {
+        this.pages = pages;
+        this.file = pages.file();
+        this.page = root;
+    }
+
+    /** Advances to the next key; returns false at the end. */
+    boolean next() {
+        while (true) {
+            element++;
+            if (element < page.count()) {
+                if (!page.holds(element)) {
+                    throw file.damaged(page.start(), "key " + element + " extends beyond its page");
+                }
+                advance(file.bytes(page.keyAt(element), keySize()));
+                if (page.isLeaf()) {
+                    return true;
+                }
+                mayEqualLast = true;
+                steps.push(new Step(page, element));
+                page = pages.page(page.child(element), page.start());
+                element = -1;
+            } else if (steps.isEmpty()) {
+                return false;
+            } else {
+                Step up = steps.pop();
+                page = up.page;
+                element = up.element;
+            }
+        }
+    }
+
+    /** Advances to the next key of a bucket that must not contain nested buckets; returns false at the end. */
+    boolean nextValue() {
+        boolean found = next();
+        if (found && isBucket()) {
+            throw file.damaged(valueAt(), "unexpected nested bucket");
+        }
+        return found;
+    }
+
+    /** Moves to the last key; returns false if the bucket is empty. */
+    boolean last() {
+        while (true) {
+            element = page.count() - 1;
+            if (element < 0) {
+                return false;
+            }
+            if (!page.holds(element)) {
+                throw file.damaged(page.start(), "key " + element + " extends beyond its page");
+            }
+            if (page.isLeaf()) {
+                last = file.bytes(page.keyAt(element), keySize());
+                return true;
+            }
+            page = pages.page(page.child(element), page.start());
+        }
+    }
+
+    byte[] key() {
+        return last;
+    }
+
+    String keyText() {
+        return new String(last, StandardCharsets.UTF_8);
+    }
+
+    long valueAt() {
+        return page.keyAt(element) + page.keySize(element);
+    }
+
+    long valueSize() {
+        return page.valueSize(element);
+    }
+
+    boolean isBucket() {
+        return page.isBucket(element);
+    }
+
+    /**
+     * Returns a cursor for the nested bucket at the current key. Small buckets are inline; larger ones have their own
+     * pages.
+     */
+    BucketCursor bucket() {
+        long at = valueAt();
+        if (valueSize() < BoltPage.HEADER) {
+            throw file.damaged(at, "expected a bucket");
+        }
+        long root = file.s64(at);
+        return new BucketCursor(
+                pages,
+                root == 0
+                        ? BoltPage.read(file, at + BoltPage.HEADER, at + valueSize())
+                        : pages.page(root, page.start()));
+    }
+
+    private int keySize() {
+        return (int) page.keySize(element);
+    }
+
+    private void advance(byte[] key) {
+        int order = Arrays.compareUnsigned(last, key);
+        if (order > 0 || (order == 0 && !mayEqualLast)) {
+            throw file.damaged(page.start(), "the keys of this page are out of order");
+        }
+        last = key;
+        mayEqualLast = false;
+    }
+
+    private record Step(BoltPage page, int element) {}
+}

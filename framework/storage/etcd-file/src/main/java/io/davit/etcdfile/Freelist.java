@@ -1,0 +1,44 @@
+package io.davit.etcdfile;
+
+import java.util.BitSet;
+
+/** Checks bbolt's freelist: every page must be either free or used by a bucket. */
+final class Freelist {
+
+    /** If the count in the page header has this maximum value, the first entry holds the actual count. */
+    private static final int MANY = 0xffff;
+
+    private Freelist() {}
+
+    /**
+     * @param pages a traversal that has visited all buckets
+     */
+    static void check(PageTraversal pages) {
+        if (pages.meta().freelist() == BoltMeta.NO_FREELIST) {
+            return;
+        }
+        SnapshotFile file = pages.file();
+        long start = pages.claim(pages.meta().freelist(), 0);
+        if (file.u16(start + 8) != BoltPage.FREELIST) {
+            throw file.damaged(start, "expected the freelist page");
+        }
+        int small = file.u16(start + 10);
+        long first = start + BoltPage.HEADER + (small == MANY ? Long.BYTES : 0);
+        long count = small == MANY ? file.s64(start + BoltPage.HEADER) : small;
+        BitSet met = pages.met();
+        if (count < 0 || count > pages.meta().pages()) {
+            throw file.damaged(start, "the freelist has more entries than there are pages");
+        }
+        for (int i = 0; i < count; i++) {
+            long page = file.s64(first + (long) i * Long.BYTES);
+            if (page < 2 || page >= pages.meta().pages() || met.get((int) page)) {
+                throw file.damaged(start, "page " + page + " is in the freelist but is not free");
+            }
+            met.set((int) page);
+        }
+        int lost = met.nextClearBit(2);
+        if (lost < pages.meta().pages()) {
+            throw file.damaged((long) lost * pages.meta().pageSize(), "page " + lost + " is neither in use nor free");
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.davit.etcdfile;
+
+import io.davit.etcdfile.Finding.Kind;
+
+/** Checks that the revisions and versions of each key are consistent with its previous write. */
+final class KeyHistoryCheck {
+
+    private final SnapshotFile file;
+    private final long compacted;
+    private final KeyStates states = new KeyStates();
+
+    private KeyHistoryCheck(SnapshotFile file, long compacted) {
+        this.file = file;
+        this.compacted = compacted;
+    }
+
+    static void check(SnapshotFile file, RevisionCursor revisionCursor) {
+        KeyHistoryCheck history = new KeyHistoryCheck(file, RevisionCursor.compacted(new PageTraversal(file)));
+        history.check(revisionCursor);
+        while (history.states.nextPass()) {
+            history.check(new RevisionCursor(new PageTraversal(file)));
+        }
+    }
+
+    private void check(RevisionCursor revisionCursor) {
+        while (revisionCursor.next()) {
+            long revision = revisionCursor.revision();
+            KeyValue write = revisionCursor.read();
+            if (revisionCursor.isDeletion()) {
+                delete(revision, write);
+            } else {
+                put(revision, write);
+            }
+        }
+    }
+
+    private void delete(long revision, KeyValue write) {
+        int state = states.find(write.rawKey());
+        if (state == KeyStates.OTHER_PASS) {
+            return;
+        }
+        boolean existed = states.isKnown(state) ? states.version(state) > 0 : revision <= compacted;
+        if (!existed) {
+            throw wrong(revision, write, "deletes a key that did not exist");
+        }
+        states.set(state, 0, 0);
+    }
+
+    private void put(long revision, KeyValue write) {
+        long created = write.createRevision();
+        long version = write.version();
+        if (write.modRevision() != revision) {
+            throw wrong(revision, write, "has the modification revision " + write.modRevision());
+        }
+        boolean possible = created >= 1
+                && version >= 1
+                && version <= revision - created + 1
+                && (version > 1 || created == revision);
+        if (!possible) {
+            throw wrong(revision, write, "cannot be version " + version + " of a key created at revision " + created);
+        }
+        int state = states.find(write.rawKey());
+        if (state == KeyStates.OTHER_PASS) {
+            return;
+        }
+        boolean follows;
+        if (!states.isKnown(state)) {
+            follows = version == 1 || revision <= compacted;
+        } else if (states.version(state) == 0) {
+            follows = version == 1;
+        } else {
+            follows = version == states.version(state) + 1 && created == states.created(state);
+        }
+        if (!follows) {
+            throw wrong(revision, write, "is version " + version + ", but the previous version is missing");
+        }
+        states.set(state, created, version);
+    }
+
+    private DamagedException wrong(long revision, KeyValue write, String problem) {
+        return file.damaged(Kind.HISTORY, write.place(), "revision " + revision + " of " + write.key() + " " + problem);
+    }
+}

@@ -1,0 +1,150 @@
+package io.davit.etcdfile;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongConsumer;
+
+/**
+ * A hash table of each key's last version, at 24 bytes per key plus slack, so that millions of keys fit in memory. Keys
+ * are identified by a 64-bit hash that is seeded per process, which prevents crafted collisions.
+ *
+ * <p>Memory is bounded: when the table is full, it drops half of the keys by hash and defers them to a {@linkplain
+ * #nextPass later pass} over the same writes.
+ */
+final class KeyStates {
+
+    /** The slot number returned for keys that belong to another pass. */
+    static final int OTHER_PASS = -1;
+
+    private static final long UNKNOWN = -1;
+    private static final int SLOT_BYTES = 3 * Long.BYTES;
+    private static final int INITIAL_SLOTS = 1024;
+
+    /** The keys whose hashes have these bits under the mask. */
+    private record Partition(long mask, long bits) {
+        boolean contains(long hash) {
+            return (hash & mask) == bits;
+        }
+    }
+
+    private final long seed = ThreadLocalRandom.current().nextLong();
+    private final long maxSlots;
+    private final Deque<Partition> remaining = new ArrayDeque<>();
+    private Partition partition = new Partition(0, 0);
+    private long[] hashes = new long[INITIAL_SLOTS];
+    private long[] created = new long[INITIAL_SLOTS];
+    private long[] versions = unknown(INITIAL_SLOTS);
+    private int size;
+
+    /** Uses at most a fifth of the heap, and twice that while rehashing. */
+    KeyStates() {
+        this(Math.min(Runtime.getRuntime().maxMemory() / 5 / SLOT_BYTES, 1 << 30));
+    }
+
+    KeyStates(long maxSlots) {
+        this.maxSlots = maxSlots;
+    }
+
+    /** Returns the slot of a key, which is valid until the next lookup, or {@link #OTHER_PASS}. */
+    int find(byte[] key) {
+        if (size > hashes.length / 4 * 3) {
+            if (hashes.length * 2L <= maxSlots) {
+                rebuild(hashes.length * 2);
+            } else {
+                split();
+            }
+        }
+        long hash = hash(key);
+        return partition.contains(hash) ? find(hash) : OTHER_PASS;
+    }
+
+    /** Clears the table and selects the next partition; returns false if all partitions are done. */
+    boolean nextPass() {
+        if (remaining.isEmpty()) {
+            return false;
+        }
+        partition = remaining.pop();
+        Arrays.fill(versions, UNKNOWN);
+        size = 0;
+        return true;
+    }
+
+    boolean isKnown(int place) {
+        return versions[place] != UNKNOWN;
+    }
+
+    long created(int place) {
+        return created[place];
+    }
+
+    /** Returns the key's version, or 0 if the key was deleted. */
+    long version(int place) {
+        return versions[place];
+    }
+
+    void set(int place, long created, long version) {
+        if (!isKnown(place)) {
+            size++;
+        }
+        this.created[place] = created;
+        versions[place] = version;
+    }
+
+    /** Calls the action with the {@link #created} entry of each tracked key that is not deleted. */
+    void forEachLive(LongConsumer action) {
+        for (int place = 0; place < versions.length; place++) {
+            if (versions[place] > 0) {
+                action.accept(created[place]);
+            }
+        }
+    }
+
+    private int find(long hash) {
+        int place = (int) hash & (hashes.length - 1);
+        while (versions[place] != UNKNOWN && hashes[place] != hash) {
+            place = (place + 1) & (hashes.length - 1);
+        }
+        hashes[place] = hash;
+        return place;
+    }
+
+    /** Splits the partition by the hash's high bits, because the low bits select the slot. */
+    private void split() {
+        long bit = Long.highestOneBit(~partition.mask());
+        remaining.push(new Partition(partition.mask() | bit, partition.bits() | bit));
+        partition = new Partition(partition.mask() | bit, partition.bits());
+        rebuild(hashes.length);
+    }
+
+    private void rebuild(int slots) {
+        long[] oldHashes = hashes;
+        long[] oldCreated = created;
+        long[] oldVersions = versions;
+        hashes = new long[slots];
+        created = new long[slots];
+        versions = unknown(slots);
+        size = 0;
+        for (int i = 0; i < oldHashes.length; i++) {
+            if (oldVersions[i] != UNKNOWN && partition.contains(oldHashes[i])) {
+                set(find(oldHashes[i]), oldCreated[i], oldVersions[i]);
+            }
+        }
+    }
+
+    private long hash(byte[] key) {
+        long hash = seed;
+        for (byte b : key) {
+            hash = (hash ^ b) * 0x9e3779b97f4a7c15L;
+            hash ^= hash >>> 32;
+        }
+        return hash;
+    }
+
+    private static long[] unknown(int length) {
+        long[] versions = new long[length];
+        Arrays.fill(versions, UNKNOWN);
+        return versions;
+    }
+}

@@ -1,0 +1,92 @@
+package io.davit.etcdfile;
+
+import io.davit.etcdfile.Finding.Kind;
+import java.util.BitSet;
+import java.util.Optional;
+
+/** One traversal of a snapshot's pages, in which no page may be visited twice. */
+final class PageTraversal {
+
+    private final SnapshotFile file;
+    private final BoltMeta meta;
+    private final BitSet met = new BitSet();
+
+    PageTraversal(SnapshotFile file) {
+        this.file = file;
+        this.meta = BoltMeta.newest(file);
+    }
+
+    SnapshotFile file() {
+        return file;
+    }
+
+    BoltMeta meta() {
+        return meta;
+    }
+
+    /** Returns the IDs of the visited pages. */
+    BitSet met() {
+        return met;
+    }
+
+    /** Returns the bucket with this name, if it exists. */
+    Optional<BucketCursor> bucket(String name) {
+        BucketCursor buckets = buckets();
+        while (buckets.next()) {
+            if (buckets.isBucket() && buckets.keyText().equals(name)) {
+                return Optional.of(buckets.bucket());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns a cursor over all top-level buckets. */
+    BucketCursor buckets() {
+        return new BucketCursor(this, page(meta.root(), 0));
+    }
+
+    /**
+     * @param from the referring page, for error messages
+     */
+    BoltPage page(long id, long from) {
+        long start = claim(id, from);
+        return BoltPage.read(file, start, start + (file.u32(start + 12) + 1) * meta.pageSize());
+    }
+
+    /** Marks a page and its overflow pages as visited, and returns its file offset. */
+    long claim(long id, long from) {
+        if (id < 2 || id >= meta.pages()) {
+            throw file.damaged(from, "reference to invalid page " + id);
+        }
+        requireWhole(id);
+        long start = id * meta.pageSize();
+        long overflow = file.u32(start + 12);
+        if (file.s64(start) != id) {
+            throw file.damaged(start, "expected page " + id);
+        }
+        if (overflow >= meta.pages() - id) {
+            throw file.damaged(start, "page " + id + " extends beyond the end of the database");
+        }
+        requireWhole(id + overflow);
+        int first = (int) id;
+        int end = (int) (id + overflow + 1);
+        int again = met.nextSetBit(first);
+        if (again >= 0 && again < end) {
+            throw file.damaged(start, "page " + again + " is used twice");
+        }
+        met.set(first, end);
+        return start;
+    }
+
+    /**
+     * @param last the ID of the last page that the file must contain
+     */
+    void requireWhole(long last) {
+        if (last >= file.databaseSize() / meta.pageSize()) {
+            throw file.wrong(
+                    Kind.CUT_OFF,
+                    "is truncated: only " + file.databaseSize() + " of " + meta.pages() * meta.pageSize()
+                            + " bytes of the database are present");
+        }
+    }
+}

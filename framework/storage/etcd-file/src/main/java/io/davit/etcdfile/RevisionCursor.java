@@ -1,0 +1,85 @@
+package io.davit.etcdfile;
+
+import io.davit.etcdfile.Finding.Kind;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.Set;
+
+/** Iterates over all writes that etcd has retained, in revision order. */
+final class RevisionCursor {
+
+    private static final String BUCKET = "key";
+
+    private static final Set<String> COMPACTIONS = Set.of("scheduledCompactRev", "finishedCompactRev");
+
+    private final SnapshotFile file;
+    private final BucketCursor cursor;
+
+    RevisionCursor(PageTraversal pages) {
+        this(pages.file(), pages.bucket(BUCKET).orElseThrow(() -> noBucket(pages.file())));
+    }
+
+    RevisionCursor(SnapshotFile file, BucketCursor cursor) {
+        this.file = file;
+        this.cursor = cursor;
+    }
+
+    static boolean are(String bucket) {
+        return bucket.equals(BUCKET);
+    }
+
+    static DamagedException noBucket(SnapshotFile file) {
+        return file.wrong(Kind.NOT_A_SNAPSHOT, "is not an etcd snapshot: its database has no bucket named " + BUCKET);
+    }
+
+    boolean next() {
+        boolean found = cursor.nextValue();
+        while (found && cursor.valueSize() == 0) {
+            // A restore that bumps the revision leaves an entry without a value.
+            found = cursor.nextValue();
+        }
+        return found;
+    }
+
+    /** Moves to the latest write; returns false if there is none. */
+    boolean last() {
+        return cursor.last();
+    }
+
+    long revision() {
+        return key().revision();
+    }
+
+    private RevisionKey key() {
+        try {
+            return RevisionKey.read(cursor.key());
+        } catch (IllegalArgumentException e) {
+            throw file.damaged(cursor.valueAt(), "the key of this value is not a valid revision");
+        }
+    }
+
+    /**
+     * Returns the compacted revision, or 0 if there is none. A compaction that has started but not finished counts too.
+     */
+    static long compacted(PageTraversal pages) {
+        long compacted = 0;
+        Optional<BucketCursor> meta = pages.bucket("meta");
+        while (meta.isPresent() && meta.get().nextValue()) {
+            BucketCursor entry = meta.get();
+            if (COMPACTIONS.contains(entry.keyText()) && entry.valueSize() >= Long.BYTES) {
+                byte[] revision = pages.file().bytes(entry.valueAt(), Long.BYTES);
+                compacted = Math.max(compacted, ByteBuffer.wrap(revision).getLong());
+            }
+        }
+        return compacted;
+    }
+
+    /** Whether the key was deleted. */
+    boolean isDeletion() {
+        return key().deletion();
+    }
+
+    KeyValue read() {
+        return KeyValue.read(file, cursor.valueAt(), cursor.valueSize());
+    }
+}

@@ -1,0 +1,167 @@
+package io.davit.etcdfile;
+
+import io.davit.etcdfile.Finding.Kind;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * Buffered random access to a snapshot file: the database, followed by a SHA-256 checksum if the file size indicates
+ * one. Numbers are little-endian, as on every platform that etcd supports.
+ */
+final class SnapshotFile implements Closeable {
+
+    static final int CHECKSUM_SIZE = 32;
+
+    /** Every page size is a multiple of this. */
+    private static final int SECTOR = 512;
+
+    private static final int CHUNK = 256 * 1024;
+
+    /** The read size after a seek. It grows during sequential reads. */
+    private static final int SMALLEST = 4 * 1024;
+
+    private static final int LARGEST = 64 * 1024;
+
+    private final Path path;
+    private final FileChannel channel;
+    private final long size;
+    private final ByteBuffer window =
+            ByteBuffer.allocateDirect(LARGEST).order(ByteOrder.LITTLE_ENDIAN).limit(0);
+    private long windowStart;
+    private int ahead = SMALLEST;
+
+    private SnapshotFile(Path path, FileChannel channel, long size) {
+        this.path = path;
+        this.channel = channel;
+        this.size = size;
+    }
+
+    static SnapshotFile open(Path path) throws IOException {
+        FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
+        try {
+            return new SnapshotFile(path, channel, channel.size());
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    boolean hasChecksum() {
+        return size % SECTOR == CHECKSUM_SIZE;
+    }
+
+    /** Returns the size of the database, without the checksum. */
+    long databaseSize() {
+        return hasChecksum() ? size - CHECKSUM_SIZE : size;
+    }
+
+    int u16(long at) {
+        return window.getShort(find(at, Short.BYTES)) & 0xffff;
+    }
+
+    long u32(long at) {
+        return window.getInt(find(at, Integer.BYTES)) & 0xffffffffL;
+    }
+
+    long s64(long at) {
+        return window.getLong(find(at, Long.BYTES));
+    }
+
+    int u8(long at) {
+        return window.get(find(at, 1)) & 0xff;
+    }
+
+    byte[] bytes(long at, int length) {
+        if (length > LARGEST - SMALLEST) {
+            require(at, length);
+            ByteBuffer bytes = ByteBuffer.allocate(length);
+            read(bytes, at);
+            return bytes.array();
+        }
+        byte[] bytes = new byte[length];
+        if (length > 0) {
+            window.get(find(at, length), bytes);
+        }
+        return bytes;
+    }
+
+    /** Fills the buffer from the file, starting at an offset. Thread-safe. */
+    void read(ByteBuffer buffer, long at) {
+        try {
+            long next = at;
+            int limit = buffer.limit();
+            while (buffer.position() < limit) {
+                // The JDK copies through a temporary buffer of the requested size.
+                buffer.limit(Math.min(limit, buffer.position() + CHUNK));
+                int read = channel.read(buffer, next);
+                if (read < 0) {
+                    throw cutOff(next);
+                }
+                next += read;
+            }
+        } catch (IOException e) {
+            throw new DamagedException(
+                    Kind.UNREADABLE, path + " cannot be read at byte " + at + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * @param problem the problem at that offset, phrased as the end of a sentence
+     */
+    DamagedException damaged(Kind kind, long at, String problem) {
+        return new DamagedException(kind, path + " is damaged at byte " + at + ": " + problem);
+    }
+
+    DamagedException damaged(long at, String problem) {
+        return damaged(Kind.STRUCTURE, at, problem);
+    }
+
+    /**
+     * @param problem a problem of the whole file, phrased to follow the file name in a sentence
+     */
+    DamagedException wrong(Kind kind, String problem) {
+        return new DamagedException(kind, path + " " + problem);
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+
+    /** Returns the position of these bytes in the read buffer. */
+    private int find(long at, int length) {
+        long offset = at - windowStart;
+        if (offset >= 0 && offset + length <= window.limit()) {
+            return (int) offset;
+        }
+        require(at, length);
+        long start = at - at % SMALLEST;
+        boolean goesOn = start >= windowStart && start <= windowStart + window.limit();
+        ahead = goesOn ? Math.min(LARGEST, ahead * 2) : SMALLEST;
+        long end = Math.max(at + length, Math.min(start + ahead, databaseSize()));
+        windowStart = start;
+        window.clear().limit((int) (end - start));
+        try {
+            read(window, start);
+        } catch (DamagedException e) {
+            window.limit(0);
+            throw e;
+        }
+        return (int) (at - start);
+    }
+
+    private void require(long at, int length) {
+        if (at < 0 || length < 0 || at > databaseSize() - length) {
+            throw cutOff(databaseSize());
+        }
+    }
+
+    private DamagedException cutOff(long end) {
+        return wrong(Kind.CUT_OFF, "is truncated: it ends at byte " + end + ", in the middle of the database");
+    }
+}

@@ -1,0 +1,119 @@
+package io.davit.etcdfile;
+
+import io.davit.etcdfile.Finding.Kind;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Runs all integrity checks that are possible without the source etcd cluster. */
+final class SnapshotVerifier {
+
+    private static final int CHUNK = 1024 * 1024;
+
+    /** The problems that make a checksum finding meaningless. */
+    private static final Set<Kind> WITHOUT_END = Set.of(Kind.CUT_OFF, Kind.NOT_A_SNAPSHOT);
+
+    private final SnapshotFile file;
+    private final List<Finding> findings = new ArrayList<>();
+
+    SnapshotVerifier(SnapshotFile file) {
+        this.file = file;
+    }
+
+    List<Finding> findings() {
+        CompletableFuture<Optional<Finding>> checksum = CompletableFuture.supplyAsync(this::checksum);
+        check(this::database);
+        Optional<Finding> wrong = checksum.join();
+        if (findings.stream().noneMatch(finding -> WITHOUT_END.contains(finding.kind()))) {
+            wrong.ifPresent(findings::add);
+        }
+        return List.copyOf(findings);
+    }
+
+    private void database() {
+        PageTraversal pages = new PageTraversal(file);
+        BoltMeta.damage(file, pages.meta()).ifPresent(findings::add);
+        pages.requireWhole(pages.meta().pages() - 1);
+        BucketCursor buckets = pages.buckets();
+        boolean keys = false;
+        while (buckets.next()) {
+            String name = buckets.keyText();
+            if (!buckets.isBucket()) {
+                throw file.damaged(buckets.valueAt(), "expected a bucket");
+            }
+            if (RevisionCursor.are(name)) {
+                keys = true;
+                check(() -> KeyHistoryCheck.check(file, new RevisionCursor(file, buckets.bucket())));
+            } else {
+                check(() -> all(buckets.bucket()));
+            }
+        }
+        if (!keys) {
+            throw RevisionCursor.noBucket(file);
+        }
+        if (findings.isEmpty()) {
+            Freelist.check(pages);
+        }
+    }
+
+    private static void all(BucketCursor bucket) {
+        while (bucket.nextValue()) {
+            // Advancing the cursor performs the checks.
+        }
+    }
+
+    private void check(Runnable part) {
+        try {
+            part.run();
+        } catch (DamagedException e) {
+            findings.add(e.finding());
+        }
+    }
+
+    private Optional<Finding> checksum() {
+        if (!file.hasChecksum()) {
+            return Optional.of(file.wrong(
+                            Kind.NO_CHECKSUM,
+                            "has no SHA-256 checksum, so its integrity cannot be verified; etcd restores it only"
+                                    + " with --skip-hash-check")
+                    .finding());
+        }
+        try {
+            ByteBuffer expected = ByteBuffer.allocate(SnapshotFile.CHECKSUM_SIZE);
+            file.read(expected, file.databaseSize());
+            return Arrays.equals(expected.array(), sum())
+                    ? Optional.empty()
+                    : Optional.of(file.wrong(
+                                    Kind.WRONG_CHECKSUM,
+                                    "has changed since it was saved: its content does not match its SHA-256 checksum")
+                            .finding());
+        } catch (DamagedException e) {
+            return Optional.of(e.finding());
+        }
+    }
+
+    private byte[] sum() {
+        MessageDigest digest = sha256();
+        ByteBuffer chunk = ByteBuffer.allocate(CHUNK);
+        for (long at = 0; at < file.databaseSize(); at += chunk.limit()) {
+            chunk.clear().limit((int) Math.min(CHUNK, file.databaseSize() - at));
+            file.read(chunk, at);
+            digest.update(chunk.flip());
+        }
+        return digest.digest();
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.davit.etcdfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BoltWriterTest {
+
+    @TempDir
+    Path temp;
+
+    /** Enough for branches of branches, and values that are larger than a page. */
+    @Test
+    void writesWhatIsReadAgain() throws IOException {
+        int count = 100_000;
+        Path file = temp.resolve("db");
+        try (BoltWriter writer = new BoltWriter(file)) {
+            try (BoltWriter.Bucket bucket = writer.bucket("numbers")) {
+                for (int i = 0; i < count; i++) {
+                    bucket.put(number(i), new byte[i % 10_000 == 0 ? 9000 : i % 7]);
+                }
+            }
+            writer.bucket("nothing").close();
+            writer.finish();
+        }
+        List<Integer> sizes = new ArrayList<>();
+        try (EtcdDatabase database = EtcdDatabase.open(file)) {
+            assertThat(database.buckets()).containsExactly("nothing", "numbers");
+            database.each("numbers", (key, value) -> {
+                assertThat(key).isEqualTo(number(sizes.size()));
+                sizes.add(value.length);
+            });
+        }
+        assertThat(sizes).hasSize(count).startsWith(9000, 1, 2, 3, 4, 5, 6, 0);
+    }
+
+    private static byte[] number(int number) {
+        return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
+    }
+}

@@ -1,0 +1,173 @@
+package io.davit.etcdfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.etcdfile.Finding.Kind;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code etcdctl snapshot status} takes for good, or breaks on. */
+class DamageTest {
+
+    private static final int PAGE = 4096;
+    private static final int CHECKSUM = 32;
+
+    @TempDir
+    Path temp;
+
+    @Test
+    void noticesAChangedValue() throws IOException {
+        byte[] bytes = snapshot();
+        bytes[find(bytes, "pod 50 of round 3")] ^= 1;
+        assertThat(verify(bytes))
+                .containsExactly(new Finding(
+                        Kind.WRONG_CHECKSUM,
+                        file() + " has changed since it was saved: its content does not match its SHA-256 checksum"));
+    }
+
+    @Test
+    void noticesAMissingChecksum() throws IOException {
+        assertThat(verify(withoutChecksum(snapshot())))
+                .containsExactly(new Finding(
+                        Kind.NO_CHECKSUM,
+                        file() + " has no SHA-256 checksum, so its integrity cannot be verified; etcd"
+                                + " restores it only with --skip-hash-check"));
+    }
+
+    @Test
+    void noticesAMissingEnd() throws IOException {
+        byte[] bytes = snapshot();
+        int whole = bytes.length - CHECKSUM;
+        assertThat(verify(Arrays.copyOf(bytes, 50_000)))
+                .containsExactly(new Finding(
+                        Kind.CUT_OFF,
+                        file() + " is truncated: only 50000 of " + whole + " bytes of the database are present"));
+    }
+
+    @Test
+    void noticesWhatIsNoSnapshot() throws IOException {
+        assertThat(verify(new byte[0]))
+                .containsExactly(new Finding(Kind.NOT_A_SNAPSHOT, file() + " is not an etcd snapshot: it is empty"));
+        assertThat(verify("apiVersion: v1\n".repeat(1000).getBytes(StandardCharsets.UTF_8)))
+                .containsExactly(new Finding(
+                        Kind.NOT_A_SNAPSHOT, file() + " is not an etcd snapshot, or its first two pages are damaged"));
+    }
+
+    @Test
+    void readsOnWithOneMetaPage() throws IOException {
+        byte[] bytes = withoutChecksum(snapshot());
+        bytes[40] ^= 1;
+        assertThat(verify(bytes))
+                .contains(new Finding(
+                        Kind.STRUCTURE,
+                        file() + " is damaged at byte 0: this meta page has an invalid checksum; the other meta page"
+                                + " is valid"));
+        assertThat(read(bytes)).isEqualTo(read(snapshot()));
+    }
+
+    @Test
+    void noticesAMissingVersion() throws IOException {
+        byte[] bytes = withoutChecksum(snapshot());
+        // The field for the version, behind the name and two revisions of one byte each.
+        int version = find(bytes, "/registry/pods/default/pod-50") + "/registry/pods/default/pod-50".length() + 5;
+        assertThat(bytes[version]).isEqualTo((byte) 3);
+        bytes[version] = 7;
+        assertThat(verify(bytes)).extracting(Finding::kind).contains(Kind.HISTORY);
+    }
+
+    /** The key is field 1 and the value field 5, both with their length. */
+    @Test
+    void noticesANumberInsteadOfAKeyOrValue() throws IOException {
+        for (int field : new int[] {1, 5}) {
+            byte[] bytes = withoutChecksum(snapshot());
+            byte[] number = {(byte) (field << 3), -1, -1, -1, -1, 0x0f};
+            System.arraycopy(number, 0, bytes, find(bytes, "/registry/pods/default/pod-50") - 2, number.length);
+            assertThat(verify(bytes))
+                    .extracting(Finding::message)
+                    .anyMatch(message -> message.endsWith("expected an etcd protobuf message"));
+        }
+    }
+
+    /** With the checksum every change is found. Without it reading ends, too, and with nothing but a finding. */
+    @Test
+    @Timeout(120)
+    void endsOnAnyDamage() throws IOException {
+        byte[] whole = snapshot();
+        Random random = new Random(20);
+        for (int round = 0; round < 300; round++) {
+            byte[] bytes = whole.clone();
+            int flips = 1 + random.nextInt(3);
+            for (int i = 0; i < flips; i++) {
+                bytes[damaged(bytes, random)] ^= (byte) (1 << random.nextInt(8));
+            }
+            if (round % 5 == 0) {
+                bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length));
+            }
+            if (!Arrays.equals(bytes, whole)) {
+                assertThat(verify(bytes))
+                        .as("round " + round)
+                        .isNotEmpty()
+                        .allSatisfy(finding -> assertThat(finding.message())
+                                .startsWith(file() + " ")
+                                .doesNotContain("Exception"));
+            }
+            verify(withoutChecksum(bytes));
+            read(withoutChecksum(bytes));
+        }
+    }
+
+    /** Mostly where numbers are that lead to other places. */
+    private static int damaged(byte[] bytes, Random random) {
+        int page = random.nextInt(bytes.length / PAGE) * PAGE;
+        return page + random.nextInt(random.nextBoolean() ? 64 : PAGE);
+    }
+
+    private List<Finding> verify(byte[] bytes) throws IOException {
+        try (EtcdDatabase snapshot = EtcdDatabase.open(Files.write(file(), bytes))) {
+            return snapshot.verify();
+        }
+    }
+
+    /** All that can be asked for, as far as it can be read. */
+    private String read(byte[] bytes) throws IOException {
+        StringBuilder read = new StringBuilder();
+        try (EtcdDatabase snapshot = EtcdDatabase.open(Files.write(file(), bytes))) {
+            read.append(snapshot.revision()).append(snapshot.leases());
+            for (KeyValue key : snapshot.list("", 0)) {
+                read.append(key).append(ByteBuffer.wrap(key.value()).hashCode());
+            }
+            snapshot.get("/registry/large").ifPresent(read::append);
+        } catch (DamagedException e) {
+            read.append(e.finding());
+        }
+        return read.toString();
+    }
+
+    private Path file() {
+        return temp.resolve("snapshot.db");
+    }
+
+    private static byte[] snapshot() throws IOException {
+        return Recorded.ETCD_3_4.snapshot();
+    }
+
+    private static byte[] withoutChecksum(byte[] bytes) {
+        return Arrays.copyOf(bytes, Math.max(0, bytes.length - CHECKSUM));
+    }
+
+    /** The last place: pages that are no longer used come first. */
+    private static int find(byte[] bytes, String text) {
+        int at = new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf(text);
+        assertThat(at).isPositive();
+        return at;
+    }
+}

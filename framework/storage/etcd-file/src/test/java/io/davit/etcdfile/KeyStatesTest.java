@@ -1,0 +1,48 @@
+package io.davit.etcdfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class KeyStatesTest {
+
+    private static final int KEYS = 10_000;
+
+    /** Each key is written twice, and then every second one is deleted. */
+    @Test
+    void keysThatDoNotFitTakeSeveralPasses(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("db");
+        try (BoltWriter writer = new BoltWriter(file)) {
+            try (BoltWriter.Bucket bucket = writer.bucket("key")) {
+                for (int i = 0; i < 2 * KEYS; i++) {
+                    bucket.put(new RevisionKey(i + 1, 0, false).bytes(), keyValue(i % KEYS));
+                }
+                for (int key = 0; key < KEYS; key += 2) {
+                    bucket.put(new RevisionKey(2 * KEYS + 1, key, true).bytes(), keyValue(key));
+                }
+            }
+            writer.finish();
+        }
+
+        try (EtcdDatabase database = EtcdDatabase.open(file)) {
+            assertThat(database.currentWrites(2 * KEYS, new KeyStates(1024)).stream()
+                            .toArray())
+                    .isEqualTo(IntStream.range(KEYS, 2 * KEYS).toArray());
+            assertThat(database.currentWrites(2 * KEYS + 1, new KeyStates(1024)).stream()
+                            .toArray())
+                    .isEqualTo(IntStream.range(KEYS, 2 * KEYS)
+                            .filter(i -> i % 2 == 1)
+                            .toArray());
+        }
+    }
+
+    /** Protobuf's field 1 with five bytes. */
+    private static byte[] keyValue(int key) {
+        return "\n\5%05d".formatted(key).getBytes(StandardCharsets.US_ASCII);
+    }
+}

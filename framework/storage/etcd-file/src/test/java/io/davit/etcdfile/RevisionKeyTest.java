@@ -1,0 +1,32 @@
+package io.davit.etcdfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RevisionKeyTest {
+
+    private static final String WRITE = "0000000000000102" + "5f" + "0000000000000003";
+
+    @Test
+    void isAsEtcdWritesIt() {
+        assertThat(new RevisionKey(258, 3, false).bytes()).asHexString().isEqualToIgnoringCase(WRITE);
+        assertThat(new RevisionKey(258, 3, true).bytes()).asHexString().isEqualToIgnoringCase(WRITE + "74");
+        assertThat(read(WRITE)).isEqualTo(new RevisionKey(258, 3, false));
+        assertThat(read(WRITE + "74")).isEqualTo(new RevisionKey(258, 3, true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0000000000000102", WRITE + "75", WRITE + "7474", "0000000000000102000000000000000003"})
+    void refusesOtherKeys(String key) {
+        assertThatThrownBy(() -> read(key)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    private static RevisionKey read(String hex) {
+        return RevisionKey.read(HexFormat.of().parseHex(hex));
+    }
+}

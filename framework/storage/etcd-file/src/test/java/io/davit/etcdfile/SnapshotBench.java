@@ -1,0 +1,102 @@
+package io.davit.etcdfile;
+
+import io.davit.storage.etcd.EtcdServer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+
+/**
+ * How long it takes to check a snapshot of a gigabyte, and to find one object in it, beside just reading the file. A real etcd makes the snapshot once, in the
+ * directory that is given.
+ *
+ * <p>{@code java -Xmx128m -cp framework/storage/etcd-file/target/classes:framework/storage/etcd-file/target/test-classes:… io.davit.etcdfile.SnapshotBench DIRECTORY}
+ */
+final class SnapshotBench {
+
+    private static final int TRANSACTIONS = 820;
+    private static final int KEYS = 250;
+    private static final int VALUE = 5000;
+
+    private SnapshotBench() {}
+
+    public static void main(String... arguments) throws IOException, InterruptedException {
+        Path directory = Path.of(arguments[0]);
+        Path file = directory.resolve("snapshot.db");
+        if (Files.notExists(file)) {
+            make(directory);
+        }
+        System.out.printf(Locale.ROOT, "%d MB%n", Files.size(file) >> 20);
+        for (int round = 0; round < 3; round++) {
+            long bare = measure("read", () -> read(file));
+            try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
+                ratio(bare, measure("verify", () -> expect(snapshot.verify().isEmpty())));
+                ratio(
+                        bare,
+                        measure(
+                                "get",
+                                () -> expect(snapshot.get(key(KEYS * TRANSACTIONS / 2))
+                                        .isPresent())));
+                ratio(bare, measure("list", () -> expect(snapshot.list("", 0).size() == KEYS * TRANSACTIONS)));
+            }
+        }
+    }
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    private static long measure(String what, Work work) throws IOException {
+        long start = System.nanoTime();
+        work.run();
+        long took = System.nanoTime() - start;
+        System.out.printf(Locale.ROOT, "%-8s %6d ms", what, took / 1_000_000);
+        if (what.equals("read")) {
+            System.out.println();
+        }
+        return took;
+    }
+
+    private static void ratio(long bare, long took) {
+        System.out.printf(Locale.ROOT, "  %.1f times as long as to read the file%n", (double) took / bare);
+    }
+
+    private static void expect(boolean condition) {
+        if (!condition) {
+            throw new IllegalStateException("the snapshot is not what it was made to be");
+        }
+    }
+
+    private static void read(Path file) throws IOException {
+        byte[] buffer = new byte[1 << 20];
+        try (InputStream in = Files.newInputStream(file)) {
+            while (in.read(buffer) >= 0) {
+                // only to read
+            }
+        }
+    }
+
+    private static void make(Path directory) throws IOException, InterruptedException {
+        Files.createDirectories(directory);
+        Random random = new Random(1);
+        try (EtcdServer etcd = EtcdServer.start(directory, "--max-txn-ops=10000")) {
+            for (int transaction = 0; transaction < TRANSACTIONS; transaction++) {
+                List<String> puts = new ArrayList<>();
+                for (int i = 0; i < KEYS; i++) {
+                    String value = Long.toString(random.nextLong(Long.MAX_VALUE), 36);
+                    puts.add("put " + key(transaction * KEYS + i) + " " + value.repeat(VALUE / value.length()));
+                }
+                etcd.transact(puts);
+            }
+            etcd.save("snapshot.db");
+        }
+    }
+
+    private static String key(int number) {
+        return "/registry/pods/namespace-" + number % 100 + "/pod-" + number;
+    }
+}

@@ -1,5 +1,0 @@
-/** Runs commands in containers, streaming input and output of any size. */
-@NullMarked
-package io.davit.copies.command;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Resolves a BackupLocation to a repository, with its encryption key and credentials. */
-@NullMarked
-package io.davit.copies.location;
-
-import org.jspecify.annotations.NullMarked;

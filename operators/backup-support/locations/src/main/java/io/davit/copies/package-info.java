@@ -1,5 +1,0 @@
-/** The failures of backups and restores, and their retry policy. */
-@NullMarked
-package io.davit.copies;
-
-import org.jspecify.annotations.NullMarked;

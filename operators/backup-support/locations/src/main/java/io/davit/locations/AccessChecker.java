@@ -1,0 +1,128 @@
+package io.davit.locations;
+
+import io.fabric8.kubernetes.api.model.authentication.SelfSubjectReview;
+import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributes;
+import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
+import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the permissions of an operator's service account. The operator has few by default: an administrator grants the
+ * others with a role binding, where and when they are needed.
+ *
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/#checking-api-access">access
+ *     reviews</a>
+ */
+public final class AccessChecker {
+
+    /** The built-in ClusterRole that allows managing pods, including {@code pods/exec}. */
+    public static final String EDIT = "edit";
+
+    /** The built-in ClusterRole that has all permissions. */
+    public static final String ALL = "cluster-admin";
+
+    private static final String ANY = "*";
+    private static final String ACCOUNT = "system:serviceaccount:";
+
+    private final KubernetesClient client;
+
+    public AccessChecker(KubernetesClient client) {
+        this.client = client;
+    }
+
+    /**
+     * @param namespace null for cluster scope
+     */
+    public boolean hasAll(@Nullable String namespace) {
+        return has(new ResourceAttributesBuilder()
+                .withNamespace(namespace)
+                .withVerb(ANY)
+                .withGroup(ANY)
+                .withResource(ANY)
+                .build());
+    }
+
+    public boolean has(ResourceAttributes request) {
+        return client.authorization()
+                .v1()
+                .selfSubjectAccessReview()
+                .create(new SelfSubjectAccessReviewBuilder()
+                        .withNewSpec()
+                        .withResourceAttributes(request)
+                        .endSpec()
+                        .build())
+                .getStatus()
+                .getAllowed();
+    }
+
+    /** Checks that the operator may run commands in the pods of a namespace. */
+    public void requireCommands(String namespace) {
+        if (isMissing(namespace)) {
+            throw new BackupException("NamespaceNotFound", "namespace " + namespace + " does not exist");
+        }
+        if (!has(new ResourceAttributesBuilder()
+                .withNamespace(namespace)
+                .withVerb("create")
+                .withGroup("")
+                .withResource("pods")
+                .withSubresource("exec")
+                .build())) {
+            throw forbidden("run commands in pods of namespace " + namespace, EDIT, namespace);
+        }
+    }
+
+    /**
+     * Returns a retryable exception that explains how to grant a missing permission.
+     *
+     * @param what completes "the operator may not", such as "write to namespace shop"
+     * @param role a ClusterRole that grants the permission
+     * @param namespace null for cluster scope
+     */
+    public BackupException forbidden(String what, String role, @Nullable String namespace) {
+        String user = user();
+        String[] account =
+                user.startsWith(ACCOUNT) ? user.substring(ACCOUNT.length()).split(":", 2) : new String[0];
+        String who = account.length == 2 ? "--serviceaccount=" + account[0] + ":" + account[1] : "--user=" + user;
+        return new BackupException(
+                "NotAllowed",
+                "%s may not %s. To allow it: %skubectl create %s davit-%s --clusterrole=%s %s%s"
+                        .formatted(
+                                user,
+                                what,
+                                namespace != null && isMissing(namespace)
+                                        ? "kubectl create namespace " + namespace + " && "
+                                        : "",
+                                namespace == null ? "clusterrolebinding" : "rolebinding",
+                                role,
+                                role,
+                                who,
+                                namespace == null ? "" : " -n " + namespace));
+    }
+
+    /** Returns whether the namespace does not exist; false if the operator is not allowed to check. */
+    private boolean isMissing(String namespace) {
+        return has(new ResourceAttributesBuilder()
+                        .withVerb("get")
+                        .withGroup("")
+                        .withResource("namespaces")
+                        .withName(namespace)
+                        .build())
+                && client.namespaces().withName(namespace).get() == null;
+    }
+
+    private String user() {
+        try {
+            return client.authentication()
+                    .v1()
+                    .selfSubjectReviews()
+                    .create(new SelfSubjectReview())
+                    .getStatus()
+                    .getUserInfo()
+                    .getUsername();
+        } catch (KubernetesClientException e) {
+            return "this account"; // Clusters before 1.28 do not serve SelfSubjectReviews.
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.davit.locations.command;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Buffers a command's output until it is read. Applies backpressure: no further message is requested while the buffer
+ * is full.
+ */
+final class CommandOutputStream extends InputStream {
+
+    private static final int MUCH = 1 << 20;
+
+    private final Runnable more;
+    private final Deque<ByteBuffer> waiting = new ArrayDeque<>();
+    private int size;
+    private boolean paused;
+    private boolean ended;
+    private boolean discarding;
+    private @Nullable IOException failure;
+
+    /**
+     * @param more requests the next message
+     */
+    CommandOutputStream(Runnable more) {
+        this.more = more;
+    }
+
+    synchronized void add(ByteBuffer message) {
+        if (!discarding) {
+            waiting.add(message);
+            size += message.remaining();
+        }
+        notifyAll();
+        if (size < MUCH) {
+            more.run();
+        } else {
+            paused = true;
+        }
+    }
+
+    /** Discards all buffered and future output, so that the command never blocks on writing. */
+    synchronized void discard() {
+        discarding = true;
+        waiting.clear();
+        size = 0;
+        if (paused) {
+            paused = false;
+            more.run();
+        }
+    }
+
+    /**
+     * @param because why the output is incomplete; null if it is complete
+     */
+    synchronized void end(@Nullable IOException because) {
+        if (!ended) {
+            ended = true;
+            failure = because;
+            notifyAll();
+        }
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public synchronized int read(byte[] into, int offset, int length) throws IOException {
+        while (waiting.isEmpty() && !ended) {
+            try {
+                wait();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted while running a command");
+            }
+        }
+        ByteBuffer first = waiting.peek();
+        if (first == null) {
+            if (failure != null) {
+                throw failure;
+            }
+            return -1;
+        }
+        int read = Math.min(length, first.remaining());
+        first.get(into, offset, read);
+        size -= read;
+        if (!first.hasRemaining()) {
+            waiting.remove();
+        }
+        if (paused && size < MUCH / 2) {
+            paused = false;
+            more.run();
+        }
+        return read;
+    }
+}

@@ -1,0 +1,324 @@
+package io.davit.locations.command;
+
+import io.davit.locations.AccessChecker;
+import io.davit.locations.BackupException;
+import io.davit.operator.client.LabelSelectors;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds pods to run commands in, and starts helper pods. */
+public final class ExecPods {
+
+    /** Marks helper pods, which exist only for the duration of a command. */
+    public static final String OWN = "davit.io/backup-pod";
+
+    /** Identifies the run or restore that a helper pod belongs to. */
+    private static final String OWNER = "davit.io/backup-pod-owner";
+
+    /** Identifies the resource that a helper pod was started for, as {@code KIND/NAMESPACE/NAME}. */
+    private static final String REQUESTER = "davit.io/backup-pod-requester";
+
+    static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
+
+    /** The operator's CPU architecture, as in the label {@code kubernetes.io/arch}. */
+    private static final String ARCHITECTURE =
+            System.getProperty("os.arch").replace("aarch64", "arm64").replace("x86_64", "amd64");
+
+    /** The resource that pods are started for. */
+    public record Requester(String kind, String namespace, String name) {}
+
+    private final KubernetesClient client;
+    private final AccessChecker accessChecker;
+    private final String owner;
+    private final @Nullable Requester requester;
+    private final DataMover mover;
+
+    public ExecPods(KubernetesClient client) {
+        this(client, UUID.randomUUID().toString());
+    }
+
+    public ExecPods(KubernetesClient client, String owner) {
+        this(client, owner, null, DataMover.DEFAULT);
+    }
+
+    /**
+     * @param owner identifies the work that pods are started for, across restarts of the operator
+     * @param requester null if the work is not a resource of the cluster
+     */
+    public ExecPods(KubernetesClient client, String owner, @Nullable Requester requester, DataMover mover) {
+        this.owner =
+                UUID.nameUUIDFromBytes(owner.getBytes(StandardCharsets.UTF_8)).toString();
+        this.client = client;
+        this.accessChecker = new AccessChecker(client);
+        this.requester = requester;
+        this.mover = mover;
+    }
+
+    public DataMover mover() {
+        return mover;
+    }
+
+    /**
+     * Returns the first ready pod in name order.
+     *
+     * @param patience how long to wait for one
+     */
+    public Pod ready(String namespace, LabelSelector selector, Duration patience) {
+        accessChecker.requireCommands(namespace);
+        long end = System.nanoTime() + patience.toNanos();
+        while (true) {
+            Optional<Pod> found =
+                    client.pods().inNamespace(namespace).withLabelSelector(selector).list().getItems().stream()
+                            .filter(ExecPods::isReady)
+                            .min(Comparator.comparing(pod -> pod.getMetadata().getName()));
+            if (found.isPresent()) {
+                return found.get();
+            }
+            if (System.nanoTime() > end) {
+                throw new BackupException(
+                        "NoReadyPod",
+                        "cannot run the command: no pod in namespace %s with the labels %s is ready"
+                                .formatted(namespace, LabelSelectors.format(selector)));
+            }
+            pause();
+        }
+    }
+
+    /** Returns whether the pod is a helper pod. A killed operator may have left one behind. */
+    public static boolean isOwn(Pod pod) {
+        Map<String, String> labels = pod.getMetadata().getLabels();
+        return labels != null && labels.containsKey(OWN);
+    }
+
+    /** Returns the {@linkplain #isOwn helper pods} of all owners, in all namespaces. */
+    public List<Pod> allOwn() {
+        return client.pods().inAnyNamespace().withLabel(OWN).list().getItems();
+    }
+
+    public static Optional<Requester> requester(Pod pod) {
+        return Optional.ofNullable(pod.getMetadata().getAnnotations())
+                .map(annotations -> annotations.get(REQUESTER))
+                .map(text -> text.split("/", -1))
+                .filter(parts -> parts.length == 3)
+                .map(parts -> new Requester(parts[0], parts[1], parts[2]));
+    }
+
+    /** Returns a scheduled pod that mounts the PVC; a {@linkplain #isOwn helper pod} only if there is no other. */
+    public Optional<Pod> using(String namespace, String claim) {
+        return mounting(namespace, claim)
+                .filter(pod -> pod.getSpec().getNodeName() != null)
+                .min(Comparator.comparing(ExecPods::isOwn).thenComparing(pod -> !isReady(pod)));
+    }
+
+    /**
+     * Returns a pod that mounts the PVC, or will as soon as it can start. Pods of this owner are ignored.
+     *
+     * @param patience how long to wait for pods that are about to be deleted: terminating ones, and those of other
+     *     backups and restores
+     */
+    public Optional<Pod> blocking(String namespace, String claim, Duration patience) {
+        long end = System.nanoTime() + patience.toNanos();
+        while (true) {
+            Optional<Pod> found = mounting(namespace, claim)
+                    .filter(pod -> !isOwn(pod)
+                            || !owner.equals(pod.getMetadata().getLabels().get(OWNER)))
+                    .min(Comparator.comparing(ExecPods::isLeaving));
+            if (found.filter(ExecPods::isLeaving).isEmpty() || System.nanoTime() >= end) {
+                return found;
+            }
+            pause();
+        }
+    }
+
+    private static boolean isLeaving(Pod pod) {
+        return isOwn(pod) || pod.getMetadata().getDeletionTimestamp() != null;
+    }
+
+    private Stream<Pod> mounting(String namespace, String claim) {
+        return client.pods().inNamespace(namespace).list().getItems().stream()
+                .filter(pod -> !hasEnded(pod) && !volumesOf(pod, claim).isEmpty());
+    }
+
+    /** Returns the names of the pod's volumes that refer to the PVC. */
+    static List<String> volumesOf(Pod pod, String claim) {
+        return pod.getSpec().getVolumes().stream()
+                .filter(volume -> claimOf(pod, volume).equals(Optional.of(claim)))
+                .map(Volume::getName)
+                .toList();
+    }
+
+    /** Returns the names of the PVCs that the pod mounts. */
+    public static Stream<String> claims(Pod pod) {
+        return pod.getSpec().getVolumes().stream().flatMap(volume -> claimOf(pod, volume).stream());
+    }
+
+    private static Optional<String> claimOf(Pod pod, Volume volume) {
+        return volume.getEphemeral() != null
+                ? Optional.of(pod.getMetadata().getName() + "-" + volume.getName())
+                : Optional.ofNullable(volume.getPersistentVolumeClaim())
+                        .map(PersistentVolumeClaimVolumeSource::getClaimName);
+    }
+
+    /** Waits before the next poll. */
+    public static void pause() {
+        try {
+            TimeUnit.MILLISECONDS.sleep(500);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BackupException("Interrupted", "interrupted while waiting for a pod", e);
+        }
+    }
+
+    /**
+     * @param container null for the one that kubectl uses: the annotated default container, or else the first
+     */
+    public static PodContainer container(Pod pod, @Nullable String container) {
+        return new PodContainer(
+                pod.getMetadata().getNamespace(),
+                pod.getMetadata().getName(),
+                container == null ? defaultContainer(pod) : container);
+    }
+
+    private static String defaultContainer(Pod pod) {
+        return Optional.ofNullable(pod.getMetadata().getAnnotations())
+                .map(annotations -> annotations.get(DEFAULT_CONTAINER))
+                .filter(name -> hasContainer(pod, name))
+                .orElseGet(() -> pod.getSpec().getContainers().getFirst().getName());
+    }
+
+    /** Returns whether the pod has a container or an init container of this name. */
+    public static boolean hasContainer(Pod pod, String name) {
+        return Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
+                .anyMatch(container -> container.getName().equals(name));
+    }
+
+    private static boolean isReady(Pod pod) {
+        return pod.getMetadata().getDeletionTimestamp() == null
+                && pod.getStatus() != null
+                && pod.getStatus().getConditions().stream()
+                        .anyMatch(condition -> condition.getType().equals("Ready")
+                                && condition.getStatus().equals("True"));
+    }
+
+    /** Starts a pod that must run as root. */
+    public HelperPod start(Pod wanted, Duration patience) {
+        return start(wanted, () -> new PodAdmission(mover.resources(), null, _ -> false), true, patience);
+    }
+
+    /**
+     * Starts the pod and waits until commands can run in it. Closing the result deletes the pod.
+     *
+     * @param user the user to run as if the namespace rejects the pod as specified
+     */
+    public HelperPod start(Pod wanted, @Nullable PodUser user, Duration patience) {
+        return start(wanted, () -> admission(user), true, patience);
+    }
+
+    /** Starts a pod whose node decides where a volume is provisioned, so it never resorts to a node that it does not tolerate. */
+    public HelperPod startFirstConsumer(Pod wanted, @Nullable PodUser user, Duration patience) {
+        return start(wanted, () -> admission(user), false, patience);
+    }
+
+    private PodAdmission admission(@Nullable PodUser user) {
+        return new PodAdmission(mover.resources(), user, pod -> HelperPodStarter.getsUser(client, pod));
+    }
+
+    private HelperPod start(Pod wanted, Supplier<PodAdmission> admissions, boolean anyNode, Duration patience) {
+        accessChecker.requireCommands(wanted.getMetadata().getNamespace());
+        client.pods()
+                .inNamespace(wanted.getMetadata().getNamespace())
+                .withLabel(OWN)
+                .withField("status.phase", "Failed")
+                .delete();
+        return new HelperPodStarter(client, admissions, patience)
+                .start(
+                        configured(wanted),
+                        anyNode && !wanted.getSpec().getVolumes().isEmpty());
+    }
+
+    private Pod configured(Pod wanted) {
+        Pod pod = new PodBuilder(wanted)
+                .editMetadata()
+                .addToLabels(OWNER, owner)
+                .addToAnnotations(
+                        requester == null
+                                ? Map.of()
+                                : Map.of(
+                                        REQUESTER,
+                                        String.join("/", requester.kind(), requester.namespace(), requester.name())))
+                .endMetadata()
+                .build();
+        if (pod.getSpec().getVolumes().isEmpty()) {
+            // The image is the user's: its memory needs are unknown, and pull secrets would replace those of the
+            // ServiceAccount.
+            pod.getSpec()
+                    .getContainers()
+                    .getFirst()
+                    .setResources(new ResourceRequirementsBuilder()
+                            .withRequests(mover.resources().getRequests())
+                            .build());
+        } else {
+            if (mover.server() != null) {
+                HelperPodSpecs.addScratch(pod);
+            }
+            pod.getSpec().getContainers().getFirst().setResources(mover.resources());
+            pod.getSpec()
+                    .setImagePullSecrets(Stream.concat(
+                                    mover.imagePullSecrets().stream().map(LocalObjectReference::new),
+                                    pod.getSpec().getImagePullSecrets().stream())
+                            .distinct()
+                            .toList());
+        }
+        if (pod.getSpec().getNodeName() != null) {
+            PodPlacement.tolerateAll(pod.getSpec());
+        } else if (pod.getSpec().getContainers().getFirst().getImage().equals(mover.image())) {
+            // The image is built with the operator's, possibly for no other architecture.
+            PodPlacement.prefer(pod.getSpec(), PodPlacement.term("kubernetes.io/arch", "In", List.of(ARCHITECTURE)));
+        }
+        mover.template().applyTo(pod);
+        return pod;
+    }
+
+    /** Deletes the pods that a killed operator started for the same owner, because they keep their volumes attached. */
+    public void deleteLeftovers() {
+        delete(client.pods().inAnyNamespace().withLabel(OWNER, owner).list().getItems());
+    }
+
+    /** Like {@link #deleteLeftovers()}, for one namespace. */
+    public void deleteLeftovers(String namespace) {
+        delete(client.pods()
+                .inNamespace(namespace)
+                .withLabel(OWNER, owner)
+                .list()
+                .getItems());
+    }
+
+    private void delete(List<Pod> pods) {
+        pods.forEach(pod -> new HelperPod(client, pod).close());
+    }
+
+    static boolean hasEnded(Pod pod) {
+        String phase = pod.getStatus() == null
+                ? ""
+                : Objects.requireNonNullElse(pod.getStatus().getPhase(), "");
+        return phase.equals("Failed") || phase.equals("Succeeded");
+    }
+}

@@ -1,0 +1,79 @@
+package io.davit.locations.command;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Counts the files that have each kind of problem, and keeps the first names. */
+public final class FileProblems {
+
+    public static final String NOT_RESTORED = "missing or incomplete";
+
+    static final String REMOVED = "removed or renamed before they were read";
+    static final String OWNER = "restored with another owner or group";
+    static final String MODE = "restored with another mode or time";
+    static final String ATTRIBUTES = "restored without an extended attribute, ACL or capability";
+
+    private static final int MAX_LENGTH = 200;
+
+    private final int named;
+    private final Map<String, Long> counts = new LinkedHashMap<>();
+    private final Map<String, Set<String>> names = new HashMap<>();
+    private String previous = "";
+    private String firstCause = "";
+
+    private FileProblems(int named) {
+        this.named = named;
+    }
+
+    static FileProblems warnings() {
+        return new FileProblems(3);
+    }
+
+    public static FileProblems errors() {
+        return new FileProblems(50);
+    }
+
+    void add(String problem, String file) {
+        Set<String> some = names.computeIfAbsent(problem, _ -> new LinkedHashSet<>());
+        if (!some.contains(shorten(file)) && !previous.equals(problem + file)) {
+            counts.merge(problem, 1L, Long::sum);
+            if (some.size() < named) {
+                some.add(shorten(file));
+            }
+        }
+        previous = problem + file;
+    }
+
+    public void add(String problem, String file, String cause) {
+        add(problem, file);
+        firstCause = firstCause.isEmpty() ? shorten(cause) : firstCause;
+    }
+
+    static String shorten(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_LENGTH));
+    }
+
+    /** Returns one sentence for each kind of problem. */
+    List<String> sentences() {
+        return counts.entrySet().stream()
+                .map(each -> "files %s (%d): %s%s"
+                        .formatted(
+                                each.getKey(),
+                                each.getValue(),
+                                String.join(", ", names.getOrDefault(each.getKey(), Set.of())),
+                                each.getValue() > named ? ", …" : ""))
+                .toList();
+    }
+
+    /** @throws IOException that names the files, if there are any */
+    public void requireNone() throws IOException {
+        if (!counts.isEmpty()) {
+            throw new IOException(String.join("; ", sentences()) + "; first cause: " + firstCause);
+        }
+    }
+}

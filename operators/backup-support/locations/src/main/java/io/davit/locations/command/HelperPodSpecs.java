@@ -1,0 +1,197 @@
+package io.davit.locations.command;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.SeccompProfileBuilder;
+import io.fabric8.kubernetes.api.model.SecurityContext;
+import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the helper pods for commands that need a dedicated pod. */
+public final class HelperPodSpecs {
+
+    /** The path at which a helper pod mounts the volume. */
+    public static final String FILES = "/data";
+
+    /** The name of a helper pod's own container. Admission may add others, also in front of it. */
+    static final String CONTAINER = "commands";
+
+    /** The path of an emptyDir volume for restic's cache and for the packs that it has yet to upload. */
+    static final String SCRATCH = "/scratch";
+
+    private static final String VOLUME = "data";
+    private static final String SCRATCH_VOLUME = "scratch";
+
+    /** The maximum lifetime of a helper pod, so that it terminates even if the operator that started it is gone. */
+    private static final Duration LONGEST = Duration.ofDays(1);
+
+    /**
+     * The capabilities that root needs to restore owners, modes, devices and file capabilities. The baseline Pod
+     * Security Standard allows all of them.
+     */
+    private static final List<String> TO_WRITE =
+            List.of("CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "MKNOD", "SETFCAP");
+
+    private static final List<String> TO_READ = List.of("DAC_OVERRIDE");
+
+    private HelperPodSpecs() {}
+
+    /** Returns a pod with this image and environment that idles until commands are run in it. */
+    public static Pod withImage(String namespace, String image, List<EnvVar> environment) {
+        return new PodBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withGenerateName("davit-backup-")
+                .addToLabels(ExecPods.OWN, "true")
+                .addToAnnotations(ExecPods.DEFAULT_CONTAINER, CONTAINER)
+                .endMetadata()
+                .withNewSpec()
+                .addToNodeSelector("kubernetes.io/os", "linux")
+                .withRestartPolicy("Never")
+                .withActiveDeadlineSeconds(LONGEST.toSeconds())
+                .withTerminationGracePeriodSeconds(0L)
+                .withAutomountServiceAccountToken(false)
+                .withEnableServiceLinks(false)
+                .addNewContainer()
+                .withName(CONTAINER)
+                .withImage(image)
+                .withCommand("sleep", Long.toString(LONGEST.toSeconds()))
+                .withEnv(environment)
+                .endContainer()
+                .endSpec()
+                .build();
+    }
+
+    /**
+     * Returns a pod that mounts a PVC as root.
+     *
+     * @param workload the pod that has the volume mounted, if any
+     */
+    public static Pod withVolume(
+            String namespace, String image, String claim, boolean readOnly, @Nullable Pod workload) {
+        Pod pod = new PodBuilder(withImage(namespace, image, List.of()))
+
+                // A data mover has its own TLS connection, so it need not wait for a service mesh.
+                .editMetadata()
+                .addToLabels("sidecar.istio.io/inject", "false")
+                .addToAnnotations("linkerd.io/inject", "disabled")
+                .endMetadata()
+                .editSpec()
+                .addNewVolume()
+                .withName(VOLUME)
+                .withNewPersistentVolumeClaim(claim, readOnly)
+                .endVolume()
+                .editFirstContainer()
+                .withSecurityContext(hardened()
+                        .withRunAsUser(0L)
+                        .withRunAsNonRoot(false)
+                        .withReadOnlyRootFilesystem(true)
+                        .editCapabilities()
+                        .withAdd(readOnly ? TO_READ : TO_WRITE)
+                        .endCapabilities()
+                        .build())
+                .addNewVolumeMount()
+                .withName(VOLUME)
+                .withMountPath(FILES)
+                .withReadOnly(readOnly)
+                .endVolumeMount()
+                .endContainer()
+                .endSpec()
+                .build();
+        if (workload != null) {
+            follow(pod, workload);
+        }
+        return pod;
+    }
+
+    /**
+     * Uses the workload's node and SELinux label. Many volumes attach to only one node, and a different label would
+     * lock the workload out of its files.
+     */
+    private static void follow(Pod pod, Pod workload) {
+        pod.getSpec().setNodeName(workload.getSpec().getNodeName());
+        PodPlacement.tolerateLike(pod.getSpec(), workload.getSpec());
+        pod.getSpec().setImagePullSecrets(workload.getSpec().getImagePullSecrets());
+        workload.getSpec().getContainers().stream()
+                .map(Container::getSecurityContext)
+                .filter(Objects::nonNull)
+                .map(SecurityContext::getSeLinuxOptions)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .or(() -> Optional.ofNullable(workload.getSpec().getSecurityContext())
+                        .map(PodSecurityContext::getSeLinuxOptions))
+                .ifPresent(pod.getSpec().getContainers().getFirst().getSecurityContext()::setSeLinuxOptions);
+    }
+
+    static void addScratch(Pod pod) {
+        pod.setSpec(pod.getSpec()
+                .edit()
+                .addNewVolume()
+                .withName(SCRATCH_VOLUME)
+                .withNewEmptyDir()
+                .endEmptyDir()
+                .endVolume()
+                .editFirstContainer()
+                .addNewVolumeMount()
+                .withName(SCRATCH_VOLUME)
+                .withMountPath(SCRATCH)
+                .endVolumeMount()
+                .endContainer()
+                .build());
+    }
+
+    /** Returns a copy that meets the restricted Pod Security Standard. */
+    static Pod restricted(Pod original, PodUser user) {
+        Pod pod = new PodBuilder(original).build();
+        Container container = pod.getSpec().getContainers().getFirst();
+        SecurityContext before = Objects.requireNonNullElseGet(container.getSecurityContext(), SecurityContext::new);
+        container.setSecurityContext(hardened()
+                .withRunAsUser(user.uid())
+                .withRunAsGroup(user.gid())
+                .withRunAsNonRoot(true)
+                .withReadOnlyRootFilesystem(before.getReadOnlyRootFilesystem())
+                .withSeLinuxOptions(before.getSeLinuxOptions())
+                .build());
+        PodSecurityContext shared = new PodSecurityContext();
+        List<Long> groups = new ArrayList<>(Objects.requireNonNullElse(user.supplementalGroups(), List.of()));
+        if (user.fsGroup() != null) {
+            groups.add(user.fsGroup());
+            // The kubelet changes file ownership for an fsGroup, which a backup must not cause.
+            if (container.getVolumeMounts().stream()
+                    .anyMatch(mount -> mount.getName().equals(VOLUME) && !Boolean.TRUE.equals(mount.getReadOnly()))) {
+                shared.setFsGroup(user.fsGroup());
+            }
+        }
+        shared.setSupplementalGroups(groups);
+        pod.getSpec().setSecurityContext(shared);
+        return pod;
+    }
+
+    /** Returns a restricted copy that leaves its user, groups and SELinux label to admission, as OpenShift requires. */
+    static Pod withAssignedUser(Pod original) {
+        Pod pod = restricted(original, PodUser.NOBODY);
+        SecurityContext context = pod.getSpec().getContainers().getFirst().getSecurityContext();
+        context.setRunAsUser(null);
+        context.setRunAsGroup(null);
+        context.setSeLinuxOptions(null);
+        return pod;
+    }
+
+    private static SecurityContextBuilder hardened() {
+        return new SecurityContextBuilder()
+                .withAllowPrivilegeEscalation(false)
+                .withSeccompProfile(
+                        new SeccompProfileBuilder().withType("RuntimeDefault").build())
+                .withNewCapabilities()
+                .withDrop("ALL")
+                .endCapabilities();
+    }
+}

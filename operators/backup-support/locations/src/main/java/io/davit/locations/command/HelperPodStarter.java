@@ -1,0 +1,200 @@
+package io.davit.locations.command;
+
+import io.davit.locations.BackupException;
+import io.davit.locations.Disruptions;
+import io.davit.locations.FailureCause;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Takes one helper pod through admission, scheduling and startup. */
+final class HelperPodStarter {
+
+    /** The status codes with which admission plugins, policies and webhooks reject a request. */
+    private static final Set<Integer> REJECTED = Set.of(400, 403, 422);
+
+    private static final Set<String> STUCK = Set.of(
+            "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError");
+
+    /** Long enough for the kubelet to retry a failed pull. */
+    private static final Duration STUCK_TIMEOUT = Duration.ofSeconds(45);
+
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
+
+    private final KubernetesClient client;
+    private final Supplier<PodAdmission> admissions;
+    private final Duration patience;
+
+    HelperPodStarter(KubernetesClient client, Supplier<PodAdmission> admissions, Duration patience) {
+        this.client = client;
+        this.admissions = admissions;
+        this.patience = patience;
+    }
+
+    /** Returns whether the namespace admits the pod and assigns it a user, using a dry run. */
+    static boolean getsUser(KubernetesClient client, Pod pod) {
+        try {
+            return new HelperPod(client, client.resource(pod).dryRun().create())
+                    .nonRootUser()
+                    .isPresent();
+        } catch (KubernetesClientException e) {
+            if (!REJECTED.contains(e.getCode())) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** @param anyNode whether to tolerate all taints if no other node fits, as for a local volume on a cordoned node */
+    HelperPod start(Pod wanted, boolean anyNode) {
+        Pod created = create(wanted);
+        Pod pod = null;
+        try {
+            pod = await(created, anyNode);
+        } finally {
+            if (pod == null || !isUsable(pod)) {
+                new HelperPod(client, created).close();
+            }
+        }
+        PodContainer name = ExecPods.container(created, null);
+        if (pod == null || pod.isMarkedForDeletion()) {
+            throw new BackupException(Disruptions.REASON, name + " was deleted before it started");
+        }
+        if (isUsable(pod)) {
+            return new HelperPod(client, pod);
+        }
+        if (anyNode && isBlockedByTaints(pod)) {
+            Pod tolerant = new PodBuilder(wanted).build();
+            PodPlacement.tolerateAll(tolerant.getSpec());
+            return start(tolerant, false);
+        }
+        // The scheduler can choose another node than one that has died or has rejected the pod.
+        boolean nodeFailed = !PodPlacement.toleratesAll(wanted.getSpec())
+                && pod.getSpec().getNodeName() != null
+                && (statuses(pod).findAny().isEmpty() || pod.getStatus().getReason() != null);
+        throw new BackupException(
+                nodeFailed ? Disruptions.REASON : "PodNotStarted",
+                name + " did not start: " + why(pod) + imageAdvice(pod));
+    }
+
+    private Pod create(Pod wanted) {
+        long end = System.nanoTime() + patience.toNanos();
+        PodAdmission admission = admissions.get();
+        Pod pod = wanted;
+        while (true) {
+            try {
+                return client.resource(pod).create();
+            } catch (KubernetesClientException e) {
+                String message = FailureCause.describe(e);
+                boolean temporary = PodAdmission.isTemporary(message);
+                if (temporary && System.nanoTime() < end) {
+                    ExecPods.pause();
+                } else if (temporary
+                        || !REJECTED.contains(e.getCode())
+                        || message.contains("cannot create resource")
+                        || message.contains("is being terminated")) {
+                    throw e;
+                } else {
+                    pod = admission.next(pod, message);
+                }
+            }
+        }
+    }
+
+    /** Waits until the pod is usable or is not expected to become so, and returns its latest state; null if it is gone. */
+    private @Nullable Pod await(Pod created, boolean anyNode) {
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                return client.resource(created)
+                        .waitUntilCondition(
+                                pod -> pod == null || isUsable(pod) || ExecPods.hasEnded(pod),
+                                Math.min(patience.toMillis(), CHECK_INTERVAL.toMillis()),
+                                TimeUnit.MILLISECONDS);
+            } catch (KubernetesClientTimeoutException e) {
+                Pod pod = client.resource(created).get();
+                long waited = System.nanoTime() - start;
+                if (pod == null
+                        || waited >= patience.toNanos()
+                        || (waited >= STUCK_TIMEOUT.toNanos() && isStuck(pod))
+                        || (anyNode && isBlockedByTaints(pod))) {
+                    return pod;
+                }
+            }
+        }
+    }
+
+    /** A data mover needs only its own container. Other commands may need an injected proxy to reach their server. */
+    private static boolean isUsable(Pod pod) {
+        return !pod.isMarkedForDeletion()
+                && isRunning(pod)
+                && (pod.getSpec().getVolumes().stream().anyMatch(volume -> volume.getPersistentVolumeClaim() != null)
+                        || statuses(pod).allMatch(status -> Boolean.TRUE.equals(status.getReady())));
+    }
+
+    static boolean isRunning(Pod pod) {
+        return !ExecPods.hasEnded(pod)
+                && statuses(pod)
+                        .anyMatch(status -> status.getName().equals(HelperPodSpecs.CONTAINER)
+                                && status.getState() != null
+                                && status.getState().getRunning() != null);
+    }
+
+    private static boolean isBlockedByTaints(Pod pod) {
+        return pod.getSpec().getNodeName() == null
+                && Stream.of("taint", "were unschedulable").anyMatch(why(pod)::contains);
+    }
+
+    private static boolean isStuck(Pod pod) {
+        return waiting(pod).anyMatch(state -> STUCK.contains(String.valueOf(state.getReason())));
+    }
+
+    private static Stream<ContainerStatus> statuses(Pod pod) {
+        return Stream.ofNullable(pod.getStatus()).flatMap(status -> status.getContainerStatuses().stream());
+    }
+
+    private static Stream<ContainerStateWaiting> waiting(Pod pod) {
+        return statuses(pod)
+                .flatMap(status -> Optional.ofNullable(status.getState()).map(ContainerState::getWaiting).stream());
+    }
+
+    private static String imageAdvice(Pod pod) {
+        return waiting(pod).anyMatch(state -> String.valueOf(state.getReason()).contains("Image"))
+                ? ". Check that the registry has the image, and that its pull secret exists in namespace "
+                        + pod.getMetadata().getNamespace()
+                : "";
+    }
+
+    private static String why(Pod pod) {
+        if (pod.getStatus() == null) {
+            return "it has no status";
+        }
+        if (pod.getStatus().getMessage() != null) {
+            return pod.getStatus().getMessage();
+        }
+        String waiting = waiting(pod)
+                .map(state -> state.getReason() + " " + Objects.requireNonNullElse(state.getMessage(), ""))
+                .collect(Collectors.joining(", "));
+        return !waiting.isEmpty()
+                ? waiting.strip()
+                : pod.getStatus().getConditions().stream()
+                        .filter(condition -> condition.getStatus().equals("False") && condition.getMessage() != null)
+                        .map(condition -> condition.getMessage())
+                        .findFirst()
+                        .orElse("its phase is " + pod.getStatus().getPhase());
+    }
+}

@@ -1,0 +1,77 @@
+package io.davit.locations.command;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the databases in a volume that is in use. A copy of their files is consistent only if none of those is written
+ * while it is made.
+ */
+public final class LiveDatabases {
+
+    /** Marker files in the data directories of PostgreSQL, MySQL and MongoDB. */
+    private static final String SERVERS =
+            "PG_VERSION ibdata1 WiredTiger */PG_VERSION */ibdata1 */WiredTiger */*/PG_VERSION";
+
+    /** Prints the first argument that belongs to a database. SQLite files can have any name, so their header is read. */
+    private static final String FIRST_DATABASE = """
+            for file; do
+              case $file in */diagnostic.data/* | */pg_stat_tmp/* | *.log) continue ;; esac
+              main=${file%-wal}; main=${main%-journal}
+              [ "$(head -c 15 "$main")" != "SQLite format 3" ] || { echo "$main"; exit; }
+              parent=$file
+              while [ "$parent" != . ]; do
+                parent=${parent%/*}
+                for marker in PG_VERSION ibdata1 WiredTiger; do
+                  [ ! -e "$parent/$marker" ] || { echo "$file"; exit; }
+                done
+              done
+            done""";
+
+    /** Runs a script in the volume's root directory, and returns its output. */
+    interface Shell {
+        String run(String script) throws IOException;
+    }
+
+    private final Shell shell;
+    private final String timestamp;
+    private final ExcludedPaths excluded;
+    private final Optional<String> server;
+
+    /** @param timestamp a writable path outside the volume */
+    LiveDatabases(Shell shell, String timestamp, ExcludedPaths excluded) throws IOException {
+        this.shell = shell;
+        this.timestamp = timestamp;
+        this.excluded = excluded;
+        String search = excluded.patterns().isEmpty()
+                ? "ls -d " + SERVERS
+                : "find . -maxdepth 3 %s'(' -name PG_VERSION -o -name ibdata1 -o -name WiredTiger ')' -print"
+                        .formatted(excluded.prune());
+        this.server = firstLine("touch %s 2> /dev/null; %s".formatted(timestamp, search));
+    }
+
+    /** Returns a file that shows that the volume belongs to a database server. */
+    public Optional<String> server() {
+        return server;
+    }
+
+    /** Returns a database file that has been written since this object was created. */
+    public Optional<String> written() throws IOException {
+        return firstLine("find . %s-type f -newer %s -exec sh -c '%s' sh {} +"
+                .formatted(excluded.prune(), timestamp, FIRST_DATABASE));
+    }
+
+    /** Returns a warning if any file or directory has been modified since this object was created. */
+    public List<String> changes() throws IOException {
+        FileProblems changed = FileProblems.warnings();
+        shell.run("find . %s-newer %s -print 2> /dev/null; true".formatted(excluded.prune(), timestamp))
+                .lines()
+                .forEach(file -> changed.add("or directories changed during the backup", file));
+        return changed.sentences();
+    }
+
+    private Optional<String> firstLine(String script) throws IOException {
+        return shell.run(script + " 2> /dev/null; true").lines().findFirst();
+    }
+}

@@ -1,0 +1,114 @@
+package io.davit.locations.command;
+
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.NodeAffinity;
+import io.fabric8.kubernetes.api.model.NodeSelector;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PreferredSchedulingTerm;
+import io.fabric8.kubernetes.api.model.Toleration;
+import io.fabric8.kubernetes.api.model.TolerationBuilder;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds scheduling constraints to a helper pod, without weakening those that it has.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/">Assigning Pods to Nodes</a>
+ */
+public final class PodPlacement {
+
+    public static final int MAX_WEIGHT = 100;
+
+    private PodPlacement() {}
+
+    /** Adds the tolerations of a workload, except those for unhealthy and cordoned nodes. */
+    public static void tolerateLike(PodSpec pod, PodSpec workload) {
+        tolerate(
+                pod,
+                workload.getTolerations().stream()
+                        .filter(each -> each.getKey() == null || !each.getKey().startsWith("node.kubernetes.io/"))
+                        .toList());
+    }
+
+    static void tolerate(PodSpec pod, List<Toleration> more) {
+        pod.setTolerations(Stream.concat(pod.getTolerations().stream(), more.stream())
+                .distinct()
+                .toList());
+    }
+
+    static void tolerateAll(PodSpec pod) {
+        tolerate(pod, List.of(new TolerationBuilder().withOperator("Exists").build()));
+    }
+
+    static boolean toleratesAll(PodSpec pod) {
+        return pod.getTolerations().stream().anyMatch(each -> each.getKey() == null && each.getEffect() == null);
+    }
+
+    /** Adds a node selector. For a label that the pod selects already, its own value stays. */
+    public static void select(PodSpec pod, Map<String, String> labels) {
+        Map<String, String> all = new HashMap<>(labels);
+        all.putAll(pod.getNodeSelector());
+        pod.setNodeSelector(all);
+    }
+
+    public static void add(PodSpec pod, @Nullable NodeAffinity more) {
+        if (more != null) {
+            nodeAffinity(pod)
+                    .getPreferredDuringSchedulingIgnoredDuringExecution()
+                    .addAll(more.getPreferredDuringSchedulingIgnoredDuringExecution());
+            Optional.ofNullable(more.getRequiredDuringSchedulingIgnoredDuringExecution())
+                    .ifPresent(nodes -> require(pod, nodes.getNodeSelectorTerms()));
+        }
+    }
+
+    /** Requires one of the terms. Terms are alternatives, so each is combined with each that the pod has. */
+    public static void require(PodSpec pod, List<NodeSelectorTerm> terms) {
+        NodeSelector own = nodeAffinity(pod).getRequiredDuringSchedulingIgnoredDuringExecution();
+        List<NodeSelectorTerm> combined = own == null
+                ? terms
+                : own.getNodeSelectorTerms().stream()
+                        .flatMap(one -> terms.stream().map(other -> both(one, other)))
+                        .toList();
+        nodeAffinity(pod).setRequiredDuringSchedulingIgnoredDuringExecution(new NodeSelector(combined));
+    }
+
+    public static void prefer(PodSpec pod, NodeSelectorTerm term) {
+        nodeAffinity(pod)
+                .getPreferredDuringSchedulingIgnoredDuringExecution()
+                .add(new PreferredSchedulingTerm(term, MAX_WEIGHT));
+    }
+
+    public static NodeSelectorTerm term(String label, String operator, Collection<String> values) {
+        return new NodeSelectorTerm(
+                List.of(new NodeSelectorRequirement(label, operator, List.copyOf(values))), List.of());
+    }
+
+    /** Returns the pod's affinity, which is added if it has none. */
+    public static Affinity affinity(PodSpec pod) {
+        if (pod.getAffinity() == null) {
+            pod.setAffinity(new Affinity());
+        }
+        return pod.getAffinity();
+    }
+
+    private static NodeSelectorTerm both(NodeSelectorTerm one, NodeSelectorTerm other) {
+        return one.edit()
+                .addAllToMatchExpressions(other.getMatchExpressions())
+                .addAllToMatchFields(other.getMatchFields())
+                .build();
+    }
+
+    private static NodeAffinity nodeAffinity(PodSpec pod) {
+        if (affinity(pod).getNodeAffinity() == null) {
+            affinity(pod).setNodeAffinity(new NodeAffinity());
+        }
+        return affinity(pod).getNodeAffinity();
+    }
+}

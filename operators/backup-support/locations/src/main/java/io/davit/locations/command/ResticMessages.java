@@ -1,0 +1,151 @@
+package io.davit.locations.command;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.repository.restic.format.TreeWalker;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Interprets the output of {@code restic backup} or {@code restic restore}, which the shell follows with the exit code.
+ *
+ * @see <a href="https://restic.readthedocs.io/en/stable/075_scripting.html#json-output">JSON output</a>
+ */
+final class ResticMessages implements Consumer<String> {
+
+    static final String EXIT = "exit code ";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String KILLED = "137";
+
+    private final String root;
+    private final boolean backup;
+    private final LongConsumer progress;
+    private final FileProblems warnings = FileProblems.warnings();
+    private final FileProblems errors = FileProblems.errors();
+    private String exitCode = "";
+    private String lastMessage = "";
+    private @Nullable String unexpected;
+    private boolean summarized;
+    private boolean explained;
+    private long bytes;
+
+    /**
+     * @param root the absolute path of the volume
+     * @param progress receives the number of bytes done so far
+     */
+    ResticMessages(String root, boolean backup, LongConsumer progress) {
+        this.root = root;
+        this.backup = backup;
+        this.progress = progress;
+    }
+
+    @Override
+    public void accept(String line) {
+        if (line.startsWith(EXIT)) {
+            exitCode = line.substring(EXIT.length());
+            return;
+        }
+        JsonNode message = parse(line);
+        switch (message.path("message_type").asText()) {
+            case "status" ->
+                progress.accept(
+                        message.path(backup ? "bytes_done" : "bytes_restored").asLong()
+                                + message.path("bytes_skipped").asLong());
+            case "summary" -> {
+                summarized = true;
+                bytes = Math.max(
+                        0,
+                        message.path(backup ? "total_bytes_processed" : "total_bytes")
+                                .asLong());
+                progress.accept(bytes);
+            }
+            case "error" ->
+                onError(
+                        relative(message.path("item").asText()),
+                        message.at("/error/message").asText());
+            default ->
+                lastMessage = FileProblems.shorten(message.path("message").asText(line));
+        }
+    }
+
+    /** An error that cannot be read must not pass for one of the harmless ones. */
+    private JsonNode parse(String line) {
+        try {
+            return JSON.readTree(line);
+        } catch (JsonProcessingException e) {
+            if (line.contains("\"message_type\":\"error\"")) {
+                unexpected = FileProblems.shorten(line);
+            }
+            return JSON.missingNode();
+        }
+    }
+
+    private String relative(String item) {
+        return Stream.of(root, "/" + TreeWalker.ROOT, TreeWalker.ROOT)
+                .filter(item::startsWith)
+                .findFirst()
+                .map(prefix -> "." + item.substring(prefix.length()))
+                .orElse(item);
+    }
+
+    private void onError(String file, String message) {
+        explained = true;
+        if (backup) {
+            onBackupError(file, message);
+        } else {
+            onRestoreError(file, message);
+        }
+    }
+
+    private void onBackupError(String file, String message) {
+        if (message.endsWith("no such file or directory")) {
+            warnings.add(FileProblems.REMOVED, file);
+        } else if (message.endsWith("permission denied") || message.endsWith("input/output error")) {
+            errors.add(
+                    "not readable",
+                    file,
+                    message.substring(message.lastIndexOf(':') + 1).strip());
+        } else if (!message.matches("(?s)(.*: )?tree \\w+ .*the repository could be damaged.*")) {
+            // Without the parent's tree, restic reads the directory again, and the operator checks the result.
+            unexpected = FileProblems.shorten(message);
+        }
+    }
+
+    private void onRestoreError(String file, String message) {
+        String warning = switch (message.split("[ .:]", 2)[0].toLowerCase(Locale.ROOT)) {
+            case "lchown" -> FileProblems.OWNER;
+            case "chmod" -> FileProblems.MODE;
+            case "xattr" -> FileProblems.ATTRIBUTES;
+            default -> message.startsWith("failed to restore timestamp") ? FileProblems.MODE : null;
+        };
+        if (message.contains("Get \"https://") || message.contains("unexpected HTTP response (5")) {
+            // The connection has failed, not the data.
+            unexpected = FileProblems.shorten(message);
+        } else if (warning == null || message.endsWith("no such file or directory")) {
+            errors.add(FileProblems.NOT_RESTORED, file, message);
+        } else if (!file.equals(".")) {
+            warnings.add(warning, file);
+        }
+    }
+
+    /** @throws IOException that names the files that were not transferred */
+    Restic.Result result() throws IOException, Restic.UnusableException {
+        if (exitCode.equals(KILLED)) {
+            throw new Restic.UnusableException(Restic.OUT_OF_MEMORY);
+        }
+        boolean finished = exitCode.equals("0") || (explained && exitCode.equals(backup ? "3" : "1"));
+        if (!summarized || !finished || unexpected != null) {
+            throw new Restic.UnusableException("restic failed with exit code %s: %s"
+                    .formatted(exitCode, Objects.requireNonNullElse(unexpected, lastMessage)));
+        }
+        errors.requireNone();
+        return new Restic.Result(bytes, warnings.sentences());
+    }
+}

@@ -1,0 +1,73 @@
+package io.davit.locations.command;
+
+import io.davit.locations.BackupException;
+import io.davit.locations.ConnectionLostException;
+import io.davit.repository.restic.RepositoryView;
+import io.davit.repository.restic.ResticServer;
+import io.davit.repository.restic.ResticSession;
+import io.davit.repository.restic.format.FormatException;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Tries restic for one volume, across restarts of its data mover, and remembers why the exec stream must be used instead. */
+public final class ResticTransfer {
+
+    /** A backup or a restore. */
+    public interface Operation {
+        Restic.Result run(Restic restic, ResticSession session) throws IOException, Restic.UnusableException;
+    }
+
+    private final @Nullable ResticServer server;
+    private @Nullable String obstacle;
+
+    public ResticTransfer(DataMover mover) {
+        this.server = mover.server();
+    }
+
+    /**
+     * Returns empty if the caller must use the exec stream.
+     *
+     * @param view called only if the image has restic
+     * @throws ConnectionLostException if the caller must try again with a new data mover
+     */
+    public Optional<Restic.Result> attempt(Restic restic, Supplier<Optional<RepositoryView>> view, Operation operation)
+            throws IOException {
+        if (server == null || obstacle != null || !restic.isInstalled()) {
+            return Optional.empty();
+        }
+        Optional<RepositoryView> served = view.get();
+        if (served.isEmpty()) {
+            return Optional.empty();
+        }
+        try (ResticSession session = open(server, served.get())) {
+            restic.connect(session);
+            return Optional.of(operation.run(restic, session));
+        } catch (Restic.UnusableException | FormatException e) {
+            obstacle = e.getMessage();
+            return Optional.empty();
+        } catch (BackupException e) {
+            if (!e.reason().equals(HelperPod.OOM_KILLED)) {
+                throw e;
+            }
+            // With cgroup v2, the kernel kills the whole container.
+            obstacle = Restic.OUT_OF_MEMORY;
+            throw new ConnectionLostException(obstacle, e);
+        }
+    }
+
+    private static ResticSession open(ResticServer server, RepositoryView view) throws Restic.UnusableException {
+        try {
+            return server.open(view);
+        } catch (IOException e) {
+            throw new Restic.UnusableException(e.getMessage() + ": set dataMover.port in the chart");
+        }
+    }
+
+    /** Returns why restic was given up, and the remedy. */
+    public Optional<String> warning() {
+        return Optional.ofNullable(obstacle)
+                .map(cause -> "all files were sent through the API server, because " + cause);
+    }
+}

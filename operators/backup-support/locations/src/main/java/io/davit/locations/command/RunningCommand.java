@@ -1,0 +1,345 @@
+package io.davit.locations.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.locations.ConnectionLostException;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.http.WebSocket;
+import io.fabric8.kubernetes.client.http.WebSocketHandshakeException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An exec session: a command that runs in a container until it exits or the session is closed.
+ *
+ * <p>The first byte of each message is its channel: 0 to 2 for the standard streams, 3 for the exit status, and 255 to
+ * close the channel given in the next byte. The fabric8 client uses an older protocol version, which cannot close
+ * stdin.
+ *
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/">WebSockets of the API server</a>
+ */
+public final class RunningCommand implements AutoCloseable {
+
+    private static final String PROTOCOL = "v5.channel.k8s.io";
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int PIECE = 1 << 15;
+    private static final int QUEUE = 1 << 20;
+    private static final int SECONDS_TO_START = 60;
+    private static final int KEEP_ALIVE_SECONDS = 5;
+
+    /** The API server reports a failure of its own connection to the kubelet as the command's status. */
+    private static final List<String> NODE_UNREACHABLE = List.of(
+            "error dialing backend",
+            "error sending request",
+            "unable to upgrade connection",
+            "error reading from error stream");
+
+    /** Interprets the standard error of a command that may succeed with a nonzero exit code. */
+    interface Diagnostics {
+
+        Diagnostics NONE = new Diagnostics() {};
+
+        /** Returns whether a line is a warning. Warnings are omitted from the failure message. */
+        default boolean isWarning(String line) {
+            return false;
+        }
+
+        /** Returns whether a nonzero exit code counts as success. Called after the last line. */
+        default boolean accepts(int exitCode) {
+            return false;
+        }
+    }
+
+    private final String name;
+    private final List<String> command;
+    private final CompletableFuture<@Nullable IOException> outcome = new CompletableFuture<>();
+    private final Diagnostics diagnostics;
+    private final StandardError errors;
+    private final CompletableFuture<WebSocket> socket = new CompletableFuture<>();
+    private final CommandOutputStream output = new CommandOutputStream(() -> socket.thenAccept(WebSocket::request));
+
+    private volatile int exitCode;
+    private volatile boolean hasStatus;
+    private volatile boolean idle = true;
+
+    private RunningCommand(List<String> command, PodContainer place, Diagnostics diagnostics) {
+        this.diagnostics = diagnostics;
+        this.errors = new StandardError(diagnostics);
+        this.name = command.getFirst() + " in " + place;
+        this.command = command;
+    }
+
+    /**
+     * @param place the container to run the command in
+     * @param input whether the command reads its standard input
+     */
+    public static RunningCommand start(KubernetesClient client, PodContainer place, List<String> command, boolean input)
+            throws IOException {
+        return start(client, place, command, input, Diagnostics.NONE);
+    }
+
+    static RunningCommand start(
+            KubernetesClient client, PodContainer place, List<String> command, boolean input, Diagnostics diagnostics)
+            throws IOException {
+        return start(client, place, command, command, input, diagnostics);
+    }
+
+    /**
+     * @param command the command that messages refer to
+     * @param invocation the command line that runs it
+     */
+    static RunningCommand start(
+            KubernetesClient client,
+            PodContainer place,
+            List<String> command,
+            List<String> invocation,
+            boolean input,
+            Diagnostics diagnostics)
+            throws IOException {
+        StringBuilder uri = new StringBuilder(client.getMasterUrl().toString().replaceAll("/$", ""))
+                .append("/api/v1/namespaces/%s/pods/%s/exec?stdout=true&stderr=true"
+                        .formatted(place.namespace(), place.pod()))
+                .append(input ? "&stdin=true" : "")
+                .append("&container=")
+                .append(encoded(place.container()));
+        invocation.forEach(word -> uri.append("&command=").append(encoded(word)));
+        RunningCommand running = new RunningCommand(command, place, diagnostics);
+        CompletableFuture<WebSocket> opening = client.getHttpClient()
+                .newWebSocketBuilder()
+                .subprotocol(PROTOCOL)
+                .uri(URI.create(uri.toString()))
+                .connectTimeout(SECONDS_TO_START, TimeUnit.SECONDS)
+                .buildAsync(running.new Messages());
+        try {
+            running.socket.complete(opening.get(SECONDS_TO_START, TimeUnit.SECONDS));
+            running.scheduleKeepAlive();
+            return running;
+        } catch (InterruptedException e) {
+            opening.cancel(true);
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException(running.name + " was interrupted");
+        } catch (ExecutionException | TimeoutException e) {
+            // A connection that opens later is closed immediately.
+            opening.cancel(true);
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            String message = running.name + " could not be started: " + why(cause);
+            boolean invalid = cause instanceof WebSocketHandshakeException refused
+                    && refused.getResponse().code() == 400;
+            throw invalid ? new IOException(message, cause) : new ConnectionLostException(message, cause);
+        }
+    }
+
+    /**
+     * Keeps load balancers from closing the connection of a silent command. The client cannot send a ping, so this is an
+     * empty message, which servers ignore.
+     */
+    private void scheduleKeepAlive() {
+        CompletableFuture.delayedExecutor(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS, Thread::startVirtualThread)
+                .execute(() -> {
+                    if (!outcome.isDone()) {
+                        if (idle) {
+                            socket.join().send(ByteBuffer.allocate(0));
+                        }
+                        idle = true;
+                        scheduleKeepAlive();
+                    }
+                });
+    }
+
+    private static String why(Throwable cause) {
+        return switch (cause) {
+            case WebSocketHandshakeException refused ->
+                "the API server responded with HTTP status "
+                        + refused.getResponse().code();
+            case TimeoutException _ -> "there was no response for %d seconds".formatted(SECONDS_TO_START);
+            default -> cause.toString();
+        };
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Returns the standard output. At its end, the stream throws an {@link IOException} unless the command exited with
+     * 0. A large output can be truncated without an error: use {@link AcknowledgedCommand} for data that is stored.
+     */
+    public InputStream output() {
+        return output;
+    }
+
+    /** Sends the data to standard input, and waits for the command to exit with 0. Standard output is discarded. */
+    public void feed(InputStream data) throws IOException {
+        output.discard();
+        try (OutputStream input = new Input()) {
+            data.transferTo(input);
+        }
+        await();
+    }
+
+    /** Sends the data to standard input, and leaves it open. */
+    void send(byte[] data) throws IOException {
+        new Input().write(data);
+    }
+
+    /** Returns the exit code that the API server reported, after the output has ended. */
+    int exitCode() {
+        return exitCode;
+    }
+
+    /** Returns whether the API server reported a result, which it has not if the connection was lost. */
+    boolean hasStatus() {
+        return hasStatus;
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** Waits for the command to exit with 0. Remaining output is discarded. */
+    public void await() throws IOException {
+        output.transferTo(OutputStream.nullOutputStream());
+    }
+
+    @Override
+    public void close() {
+        end(new IOException(name + " was abandoned"));
+        socket.thenAccept(open -> open.sendClose(1000, "done"));
+    }
+
+    private void end(@Nullable IOException failure) {
+        if (outcome.complete(failure)) {
+            output.end(failure);
+        }
+    }
+
+    private final class Messages implements WebSocket.Listener {
+
+        @Override
+        public void onOpen(WebSocket open) {
+            socket.complete(open);
+        }
+
+        @Override
+        public void onMessage(WebSocket from, ByteBuffer bytes) {
+            idle = false;
+            int stream = bytes.hasRemaining() ? bytes.get() & 0xff : -1;
+            if (stream == 1 && bytes.hasRemaining()) {
+                // The buffer may be reused after this method returns.
+                output.add(ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
+                return;
+            }
+            if (stream == 2) {
+                errors.add(bytes);
+            } else if (stream == 3 && bytes.hasRemaining()) {
+                end(failure(StandardCharsets.UTF_8.decode(bytes).toString()));
+            }
+            from.request();
+        }
+
+        @Override
+        public void onClose(WebSocket from, int code, String reason) {
+            end(new ConnectionLostException(name + ": the connection closed before the command finished", null));
+        }
+
+        @Override
+        public void onError(WebSocket from, Throwable error) {
+            end(new ConnectionLostException(
+                    name + ": the connection failed before the command finished: " + error.getMessage(), error));
+        }
+    }
+
+    /**
+     * @param status the Status that the API server sends when the command exits
+     */
+    private @Nullable IOException failure(String status) {
+        try {
+            JsonNode read = JSON.readTree(status);
+            String said = errors.end();
+            int code = read.path("reason").asText().equals("NonZeroExitCode")
+                    ? read.at("/details/causes/0/message").asInt()
+                    : 0;
+            exitCode = code;
+            if (read.path("status").asText().equals("Success") || (code > 0 && diagnostics.accepts(code))) {
+                hasStatus = true;
+                return null;
+            }
+            String message = name + " failed: " + outcome(read, command) + (said.isEmpty() ? "" : ": " + said);
+            boolean lost = code == 0
+                    && NODE_UNREACHABLE.stream().anyMatch(read.path("message").asText()::contains);
+            hasStatus = !lost;
+            return lost ? new ConnectionLostException(message, null) : new IOException(message);
+        } catch (IOException e) {
+            return new ConnectionLostException(name + " exited without a status", e);
+        }
+    }
+
+    /**
+     * Describes the exit code, or why there is none. Messages that contain the command's arguments are omitted, because
+     * those may be passwords.
+     */
+    static String outcome(JsonNode status, List<String> command) {
+        JsonNode code = status.at("/details/causes/0/message");
+        String message = status.path("message").asText();
+        if (status.path("reason").asText().equals("NonZeroExitCode") && !code.isMissingNode()) {
+            return "exit code " + code.asText();
+        }
+        return command.stream().skip(1).anyMatch(message::contains)
+                ? status.path("reason").asText()
+                : message;
+    }
+
+    private final class Input extends OutputStream {
+
+        private boolean closed;
+
+        @Override
+        public void write(int one) throws IOException {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            for (int at = offset; at < offset + length; at += PIECE) {
+                int size = Math.min(PIECE, offset + length - at);
+                send(ByteBuffer.allocate(size + 1).put((byte) 0).put(bytes, at, size));
+            }
+        }
+
+        private void send(ByteBuffer message) throws IOException {
+            WebSocket open = socket.join();
+            try {
+                while (open.queueSize() > QUEUE && !outcome.isDone()) {
+                    TimeUnit.MILLISECONDS.sleep(2);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException(name + " was interrupted");
+            }
+            if (outcome.isDone() || !open.send(message.flip())) {
+                IOException why = outcome.getNow(new ConnectionLostException(name + ": the connection closed", null));
+                throw why == null ? new IOException(name + " exited before reading all its input") : why;
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (!closed && !outcome.isDone()) {
+                closed = true;
+                send(ByteBuffer.allocate(2).put((byte) 255).put((byte) 0));
+            }
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package io.davit.locations.command;
+
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Classifies the messages of GNU tar and BusyBox tar as warnings or errors. Both exit with a nonzero code in either
+ * case, so an unknown message counts as an error.
+ */
+final class TarMessages implements RunningCommand.Diagnostics {
+
+    private static final List<String> IRRELEVANT = List.of(
+            ": socket ignored",
+            "tar: Exiting with failure status due to previous errors",
+            "tar: error exit delayed from previous errors");
+
+    /** Messages about files that belong to the file system and that only root can access. */
+    private static final List<String> OF_STORAGE = List.of(
+            "tar: ./lost+found: Cannot open: Permission denied",
+            "tar: can't open './lost+found': Permission denied",
+            "tar: ./lost+found: Permission denied");
+
+    private enum Warning {
+        REMOVED(true, FileProblems.REMOVED, ": File removed before we read it", ": No such file or directory"),
+        CHANGED(true, "changed while they were read", ": file changed as we read it", ": File shrank by "),
+        OWNER(false, FileProblems.OWNER, ": Cannot change ownership to "),
+        MODE(false, FileProblems.MODE, ": Cannot change mode to ", ": Cannot utime: "),
+        ATTRIBUTES(false, FileProblems.ATTRIBUTES, "' extended attribute for file '");
+
+        private final boolean ofBackup;
+        private final String description;
+
+        @SuppressWarnings("ImmutableEnumChecker")
+        private final List<String> markers;
+
+        Warning(boolean ofBackup, String description, String... markers) {
+            this.ofBackup = ofBackup;
+            this.description = description;
+            this.markers = List.of(markers);
+        }
+
+        /** Finds the message within a line. File names precede it and may contain any text. */
+        int position(String line) {
+            return markers.stream().mapToInt(line::lastIndexOf).max().orElse(-1);
+        }
+    }
+
+    private final boolean backup;
+    private final Map<Warning, FileProblems> problems = new EnumMap<>(Warning.class);
+    private boolean explained;
+    private @Nullable String error;
+
+    /** @param backup whether tar creates an archive */
+    TarMessages(boolean backup) {
+        this.backup = backup;
+    }
+
+    @Override
+    public synchronized boolean isWarning(String line) {
+        if (IRRELEVANT.stream().anyMatch(line::endsWith)) {
+            return true;
+        }
+        Optional<Warning> warning = Stream.of(Warning.values())
+                .filter(each -> each.ofBackup == backup && each.position(line) >= 0)
+                .max(Comparator.comparingInt(each -> each.position(line)))
+                .filter(each -> !backup || line.indexOf(": ", each.position(line) + 1) < 0);
+        // The mount point also belongs to the file system, but without it there is no archive.
+        boolean mountPoint = line.startsWith("tar: .: ");
+        if (OF_STORAGE.contains(line) || (!backup && mountPoint && warning.isPresent())) {
+            explained = true;
+        } else if (warning.isEmpty() || (mountPoint && warning.get() == Warning.REMOVED)) {
+            error = error == null ? line : error;
+            return false;
+        } else {
+            explained = true;
+            add(warning.get(), line);
+        }
+        return true;
+    }
+
+    private void add(Warning warning, String line) {
+        String file = warning == Warning.ATTRIBUTES
+                ? line.substring(line.indexOf(" for file '") + " for file '".length())
+                        .replaceFirst("': [^']*$", "")
+                : line.substring(0, warning.position(line))
+                        .replaceFirst("^tar: (can't \\w+ ')?", "")
+                        .replaceFirst("('|: Cannot \\w+)$", "");
+        problems.computeIfAbsent(warning, _ -> FileProblems.warnings()).add(warning.description, file);
+    }
+
+    @Override
+    public synchronized boolean accepts(int exitCode) {
+        // Higher exit codes indicate signals.
+        return exitCode <= 2 && explained && error == null;
+    }
+
+    synchronized boolean isPermissionDenied() {
+        return error != null && (error.endsWith("Permission denied") || error.endsWith("Operation not permitted"));
+    }
+
+    /** Returns one sentence for each kind of warning. */
+    synchronized List<String> warnings() {
+        return problems.values().stream()
+                .flatMap(each -> each.sentences().stream())
+                .toList();
+    }
+}

@@ -1,0 +1,223 @@
+package io.davit.locations.command;
+
+import io.davit.locations.BackupException;
+import io.davit.locations.ConnectionLostException;
+import io.davit.locations.Disruptions;
+import io.davit.repository.restic.RepositoryView;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The files of a volume, accessed through a data mover pod. Closing this deletes the pod. */
+public final class VolumeFiles implements AutoCloseable {
+
+    private static final int LONGEST_OUTPUT = 1 << 16;
+
+    /**
+     * Prefers {@code find}, because the expansion of a shell pattern is limited in size, but not every image has it.
+     */
+    private static final String DELETE = """
+            if command -v find > /dev/null; then
+              find . -type d ! -path . ! -path './lost+found*' ! -perm -700 -exec chmod u+rwx {} ';' 2> /dev/null
+              find . -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -rf {} +
+            else
+              rm -rf ./* ./.[!.]* ./..?*
+            fi""";
+
+    /** Consumes an archive. */
+    public interface ArchiveConsumer {
+        void accept(InputStream archive) throws IOException;
+    }
+
+    private final KubernetesClient client;
+    private final HelperPod pod;
+
+    public VolumeFiles(KubernetesClient client, HelperPod pod) {
+        this.client = client;
+        this.pod = pod;
+    }
+
+    public boolean isRoot() {
+        return pod.nonRootUser().isEmpty();
+    }
+
+    public Tar tar() throws IOException {
+        return Tar.of(run("tar --version < /dev/null 2>&1; true"));
+    }
+
+    /** Returns the first owner other than root among the files near the top of the volume. */
+    public Optional<PodUser> owner() throws IOException {
+        String found = run("find . -maxdepth 3 ! -user 0 -exec stat -c %u:%g {} + 2> /dev/null | head -n 1; true");
+        if (!found.matches("[0-9]{1,10}:[0-9]{1,10}")) {
+            return Optional.empty();
+        }
+        String[] ids = found.split(":", -1);
+        long gid = Long.parseLong(ids[1]);
+        return Optional.of(new PodUser(Long.parseLong(ids[0]), gid, gid, null))
+                .filter(user -> user.uid() <= Integer.MAX_VALUE && gid <= Integer.MAX_VALUE);
+    }
+
+    /** Starts to watch the volume's databases for writes. */
+    public LiveDatabases watchDatabases(ExcludedPaths excluded) throws IOException {
+        return new LiveDatabases(this::run, "/dev/shm/davit-copy-started", excluded);
+    }
+
+    /** Returns the approximate size of the files; empty if the image has no {@code du}, or it takes too long. */
+    public OptionalLong size() throws IOException {
+        String size = run("timeout 10 du -sk . 2> /dev/null; true").split("\\s", -1)[0];
+        return size.matches("[0-9]{1,15}") ? OptionalLong.of(Long.parseLong(size) * 1024) : OptionalLong.empty();
+    }
+
+    /** {@linkplain ResticTransfer#attempt Attempts} a transfer with restic in this data mover. */
+    public Optional<Restic.Result> transfer(
+            ResticTransfer transfer, Supplier<Optional<RepositoryView>> view, ResticTransfer.Operation operation)
+            throws IOException {
+        try {
+            return transfer.attempt(
+                    new Restic(new PodShell(), "/", HelperPodSpecs.SCRATCH, pod.limits(), isRoot()), view, operation);
+        } catch (IOException e) {
+            requireAccess(
+                    String.valueOf(e.getMessage()).matches("(?s).*(permission denied|operation not permitted)"), e);
+            throw e;
+        }
+    }
+
+    /** Streams an archive of all files, and returns warnings about files that could not be archived exactly. */
+    public List<String> archive(Tar tar, ExcludedPaths excluded, ArchiveConsumer consumer) throws IOException {
+        if (tar != Tar.GNU && !excluded.patterns().isEmpty()) {
+            throw new BackupException(
+                    "UnsupportedImage",
+                    "excludedPaths requires restic or GNU tar, and " + pod.container()
+                            + " can use neither: set image to one with GNU tar");
+        }
+        TarMessages messages = new TarMessages(true);
+        try (AcknowledgedCommand running = AcknowledgedCommand.start(
+                client, pod.container(), tar.create(HelperPodSpecs.FILES, excluded), messages)) {
+            consumer.accept(running.output());
+        } catch (IOException | RuntimeException e) {
+            requireAccess(messages.isPermissionDenied(), e);
+            requirePod(e);
+            throw e;
+        }
+        List<String> warnings = new ArrayList<>(messages.warnings());
+        if (tar == Tar.BUSYBOX) {
+            warnings.add("BusyBox tar does not keep extended attributes, ACLs, holes, or user IDs above 2097151:"
+                    + " use Davit's data mover image or another with GNU tar");
+        }
+        return warnings;
+    }
+
+    /** Extracts an archive, and returns warnings about metadata that could not be restored. */
+    public List<String> extract(Tar tar, InputStream archive) throws IOException {
+        TarMessages messages = new TarMessages(false);
+        try (RunningCommand running =
+                RunningCommand.start(client, pod.container(), tar.extract(HelperPodSpecs.FILES), true, messages)) {
+            running.feed(archive);
+        } catch (IOException e) {
+            requireAccess(messages.isPermissionDenied(), e);
+            requirePod(e);
+            throw e;
+        }
+        if (tar == Tar.GNU) {
+            run("sync -f .");
+        }
+        return explain(messages.warnings());
+    }
+
+    /** Adds the likely cause to warnings about metadata that could not be restored. */
+    public List<String> explain(List<String> warnings) {
+        return warnings.stream()
+                .map(warning -> isRoot() ? warning : warning + " (" + withoutRoot() + ")")
+                .toList();
+    }
+
+    /** Deletes everything but {@code lost+found}. */
+    public void deleteAll() throws IOException {
+        run(DELETE);
+    }
+
+    private void requireAccess(boolean denied, Exception failure) {
+        if (!isRoot() && denied) {
+            throw new BackupException(
+                    "FilesNotAccessible",
+                    "%s; %s. Give that user access to the files, allow root with the baseline Pod Security Standard, or use a VolumeSnapshotClass"
+                            .formatted(failure.getMessage(), withoutRoot()),
+                    failure);
+        }
+    }
+
+    /** Reports the failure of a command as a disruption if it was caused by the loss of the pod. */
+    private void requirePod(Exception failure) throws ConnectionLostException {
+        // With these exit codes, the command has reported an error of its own.
+        boolean reported = String.valueOf(failure.getMessage()).matches("(?s).* failed: exit code [12]: .*");
+        if (failure instanceof IOException
+                && !reported
+                && !Thread.currentThread().isInterrupted()
+                && !Disruptions.isDisruption(failure)
+                && pod.isLost()) {
+            throw new ConnectionLostException(
+                    "the data mover was deleted, evicted or killed: " + failure.getMessage(), failure);
+        }
+    }
+
+    private String withoutRoot() {
+        return "namespace %s does not admit root, so the data mover ran as user %d"
+                .formatted(pod.container().namespace(), pod.nonRootUser().orElseThrow());
+    }
+
+    private String run(String script) throws IOException {
+        List<String> command = List.of("sh", "-c", "cd " + HelperPodSpecs.FILES + " || exit 1\n" + script);
+        try (RunningCommand running = RunningCommand.start(client, pod.container(), command, false)) {
+            String output = new String(running.output().readNBytes(LONGEST_OUTPUT), StandardCharsets.UTF_8);
+            running.await();
+            return output.strip();
+        } catch (IOException e) {
+            requirePod(e);
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        pod.close();
+    }
+
+    private final class PodShell implements Restic.Shell {
+
+        @Override
+        public void run(String script, Consumer<String> lines) throws IOException {
+            try (AcknowledgedCommand running =
+                    AcknowledgedCommand.start(client, pod.container(), List.of("sh", "-c", script))) {
+                LineSplitter splitter = new LineSplitter(lines);
+                byte[] buffer = new byte[1 << 13];
+                for (int count; (count = running.output().read(buffer)) >= 0; ) {
+                    splitter.add(ByteBuffer.wrap(buffer, 0, count));
+                }
+                splitter.endLine();
+            } catch (IOException e) {
+                requirePod(e);
+                throw e;
+            }
+        }
+
+        @Override
+        public void write(String file, String content) throws IOException {
+            try (RunningCommand running = AcknowledgedCommand.startWithInput(
+                    client, pod.container(), List.of("sh", "-c", "umask 077; cat > " + file))) {
+                running.feed(new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)));
+            } catch (IOException e) {
+                requirePod(e);
+                throw e;
+            }
+        }
+    }
+}

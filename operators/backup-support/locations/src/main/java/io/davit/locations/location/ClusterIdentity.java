@@ -1,0 +1,163 @@
+package io.davit.locations.location;
+
+import io.davit.operator.Waiting;
+import io.davit.operator.client.ClusterClient;
+import io.davit.repository.run.Origin;
+import io.davit.repository.run.Run;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.NamespaceList;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Identifies a cluster by the UID of its {@code kube-system} namespace.
+ *
+ * <p>A cluster that is restored from an etcd snapshot has the UID of the original, which may still be running. It therefore gets a random suffix, which is stored
+ * in a Lease. A restore is recognized by the cluster's revision: it has either been bumped since the Lease was written, or is lower than one that a run
+ * recorded under the same ID.
+ *
+ * @see <a href="https://opentelemetry.io/docs/specs/semconv/resource/k8s/#cluster">k8s.cluster.uid</a>
+ * @see <a href="https://etcd.io/docs/v3.6/op-guide/recovery/">Restoring etcd with a revision bump</a>
+ */
+public final class ClusterIdentity {
+
+    /** The name of the Lease in the operator's namespace. */
+    public static final String LEASE = "davit-cluster-identity";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterIdentity.class);
+    private static final String SEPARATOR = ".";
+
+    /** The revision bump that Davit applies, and that the etcd documentation recommends. */
+    private static final long BUMP = 1_000_000_000;
+
+    /** Some stores use timestamps as resource versions. Gaps between those mean nothing. */
+    private static final long TIMESTAMPS = 100_000_000_000_000L;
+
+    private static final int ATTEMPTS = 3;
+
+    private final ClusterClient api;
+    private final String namespace;
+
+    /** @param namespace the operator's namespace */
+    public ClusterIdentity(ClusterClient api, String namespace) {
+        this.api = api;
+        this.namespace = namespace;
+    }
+
+    /** Returns whether the ID is that of a cluster that was restored from a snapshot. */
+    public static boolean isRestored(String id) {
+        return id.contains(SEPARATOR);
+    }
+
+    /** Returns the UID of the {@code kube-system} namespace of the cluster with this ID. */
+    public static String uid(String id) {
+        return isRestored(id) ? id.substring(0, id.indexOf(SEPARATOR)) : id;
+    }
+
+    /**
+     * Returns the cluster's ID and current revision. Nothing is cached, because the operator may outlive a restore.
+     *
+     * @param runs runs that were read before this call
+     */
+    public Origin identify(List<Run> runs) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return identifyOnce(runs);
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != 409 || attempt == ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private Origin identifyOnce(List<Run> runs) {
+        Optional<Lease> lease = api.get(Lease.class, namespace, LEASE);
+        NamespaceList list =
+                api.read("/api/v1/namespaces?fieldSelector=metadata.name%3Dkube-system", NamespaceList.class);
+        ObjectMeta system = list.getItems().stream()
+                .findFirst()
+                .map(Namespace::getMetadata)
+                .orElseThrow(() -> new Waiting(
+                        "Missing", "the namespace kube-system, which identifies the cluster, does not exist"));
+        long revision = revision(list.getMetadata().getResourceVersion());
+        long gap =
+                revision - revision(lease.map(Lease::getMetadata).orElse(system).getResourceVersion());
+        String id = lease.map(Lease::getSpec)
+                .map(spec -> spec.getHolderIdentity())
+                .filter(holder -> uid(holder).equals(system.getUid()))
+                .orElse(system.getUid());
+
+        boolean rolledBack = revision > 0
+                && runs.stream()
+                        .anyMatch(run -> run.cluster().equals(Optional.of(id)) && run.clusterRevision() > revision);
+        if (gap >= BUMP || rolledBack) {
+            String fresh = system.getUid()
+                    + SEPARATOR
+                    + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+            store(lease, fresh);
+            LOG.warn(
+                    "This cluster may have been restored from a snapshot of cluster {}. Its ID is now {}, and retention ignores earlier backups until they are taken over",
+                    id,
+                    fresh);
+            return new Origin(fresh, revision);
+        }
+        if (lease.isEmpty() || gap >= BUMP / 10) {
+            renew(lease, id);
+        }
+        return new Origin(id, revision);
+    }
+
+    /** Keeps ordinary writes from adding up to a bump. A failure, as on a full etcd, must not prevent a backup. */
+    private void renew(Optional<Lease> lease, String id) {
+        try {
+            store(lease, id);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == 409) {
+                throw e;
+            }
+            LOG.debug("Cannot renew Lease {}/{}", namespace, LEASE, e);
+        }
+    }
+
+    private void store(Optional<Lease> before, String id) {
+        Lease lease = before.map(LeaseBuilder::new)
+                .orElseGet(LeaseBuilder::new)
+                .editOrNewMetadata()
+                .withNamespace(namespace)
+                .withName(LEASE)
+                .endMetadata()
+                .editOrNewSpec()
+                .withHolderIdentity(id)
+                // An update that changes nothing would keep the resource version.
+                .withLeaseTransitions(before.map(Lease::getSpec)
+                                .map(spec -> spec.getLeaseTransitions())
+                                .orElse(0)
+                        + 1)
+                .endSpec()
+                .build();
+        if (before.isPresent()) {
+            api.update(lease);
+        } else {
+            api.create(lease);
+        }
+    }
+
+    /** Returns 0 if the resource version is not a counter. */
+    private static long revision(String resourceVersion) {
+        try {
+            long revision = Long.parseLong(resourceVersion);
+            return revision < TIMESTAMPS ? revision : 0;
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+}

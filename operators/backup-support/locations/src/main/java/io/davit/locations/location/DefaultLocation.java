@@ -1,0 +1,51 @@
+package io.davit.locations.location;
+
+import io.davit.locations.BackupException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operator's local backup storage.
+ *
+ * @param root null if there is none
+ * @param keyFile a file with a 32-byte key, created if missing; null to use a Secret in the operator's namespace
+ */
+public record DefaultLocation(@Nullable Path root, @Nullable Path keyFile) {
+
+    /** Returns the directory for backups that specify no location. */
+    public Path own() {
+        return directory().resolve("own");
+    }
+
+    private Path directory() {
+        if (root == null) {
+            throw new BackupException(
+                    "NoLocation",
+                    "the operator has no default backup location: specify a BackupLocation in spec.locationRef, or set "
+                            + "davit.backup.directory (davit.etcd-snapshot.directory for the etcd snapshot operator)");
+        }
+        return root;
+    }
+
+    /**
+     * Returns the directory of a location. Each namespace has its own, because any user might create a BackupLocation.
+     */
+    Path of(String namespace, String path) {
+        Path folder = directory().resolve("namespaces").resolve(namespace);
+        try {
+            Path relative = Path.of(path);
+            boolean leadsOut = relative.isAbsolute();
+            for (Path part : relative) {
+                leadsOut |= part.toString().equals("..") || part.toString().equals(".");
+            }
+            if (!leadsOut && !path.isBlank()) {
+                return folder.resolve(relative);
+            }
+        } catch (InvalidPathException e) {
+            // reported below
+        }
+        throw new BackupException(
+                "InvalidPath", "spec.directory.path must be a relative path without '..', such as team-a");
+    }
+}

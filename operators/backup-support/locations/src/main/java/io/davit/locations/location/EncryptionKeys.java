@@ -1,0 +1,170 @@
+package io.davit.locations.location;
+
+import static io.davit.operator.Resources.name;
+
+import io.davit.crds.backup.BackupLocation;
+import io.davit.locations.BackupException;
+import io.davit.operator.Events;
+import io.davit.operator.Waiting;
+import io.davit.operator.client.ClusterClient;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Loads and generates the encryption keys of backups. */
+final class EncryptionKeys {
+
+    /** The Secret with the key for a namespace's locations that specify none. */
+    static final String SECRET = "davit-backup-key";
+
+    private static final Logger LOG = LoggerFactory.getLogger(EncryptionKeys.class);
+    private static final String UNIX = "unix://";
+    private static final String KEY = "key";
+    private static final String PASSWORD = "password";
+    private static final String SAVE =
+            "%s contains the backup encryption key: save it elsewhere, because the backups cannot be read without it";
+
+    private final ClusterClient api;
+    private final Events events;
+
+    EncryptionKeys(ClusterClient api, Events events) {
+        this.api = api;
+        this.events = events;
+    }
+
+    KeyEncryptionKey of(BackupLocation location) {
+        String namespace = location.getMetadata().getNamespace();
+        BackupLocation.Encryption encryption = location.getSpec().encryption();
+        if (encryption == null) {
+            // A new key could not decrypt the contents of a read-only location.
+            return LocationResolver.isReadOnly(location)
+                    ? of(secret(namespace, new LocalObjectReference(SECRET)))
+                    : own(namespace, location);
+        }
+        return encryption.kms() != null
+                ? KeyEncryptionKey.ofKms(socket(encryption.kms().endpoint()))
+                : of(secret(namespace, encryption.secretRef()));
+    }
+
+    /** Returns the key that the location rotates away from; empty once its Secret has been deleted. */
+    Optional<KeyEncryptionKey> previous(BackupLocation location) {
+        return Optional.ofNullable(location.getSpec().encryption())
+                .map(BackupLocation.Encryption::previousSecretRef)
+                .flatMap(reference ->
+                        api.get(Secret.class, location.getMetadata().getNamespace(), reference.getName()))
+                .map(EncryptionKeys::of);
+    }
+
+    private static Path socket(String endpoint) {
+        if (!endpoint.startsWith(UNIX)) {
+            throw new BackupException(
+                    "InvalidEndpoint", "spec.encryption.kms.endpoint must be a socket such as unix:///run/kms.sock");
+        }
+        return Path.of(endpoint.substring(UNIX.length()));
+    }
+
+    /** Returns the Secret. A missing one is a retryable failure, because it may not have been created yet. */
+    Secret secret(String namespace, @Nullable LocalObjectReference reference) {
+        String name = reference == null ? "" : reference.getName();
+        return api.get(Secret.class, namespace, name)
+                .orElseThrow(() -> new Waiting("Missing", "Secret %s/%s does not exist".formatted(namespace, name)));
+    }
+
+    /**
+     * Reads the key from a Secret. A password's trailing newline is removed, as the CLI does, because passwords from
+     * files often have one.
+     */
+    private static KeyEncryptionKey of(Secret secret) {
+        Optional<byte[]> key = data(secret, KEY);
+        Optional<byte[]> password = data(secret, PASSWORD);
+        if (key.isEmpty() && password.isEmpty()) {
+            throw new Waiting("MissingKey", "Secret %s has neither key nor password".formatted(name(secret)));
+        }
+        try {
+            return key.map(KeyEncryptionKey::of)
+                    .orElseGet(() -> KeyEncryptionKey.ofPassword(
+                            new String(password.orElseThrow(), StandardCharsets.UTF_8).strip()));
+        } catch (IllegalArgumentException e) {
+            throw new BackupException("InvalidKey", "Secret %s: %s".formatted(name(secret), e.getMessage()), e);
+        }
+    }
+
+    private static Optional<byte[]> data(Secret secret, String key) {
+        return Optional.ofNullable(secret.getData()).map(data -> data.get(key)).map(Base64.getDecoder()::decode);
+    }
+
+    /**
+     * @param about the object that gets an Event if a key is generated; null for none
+     */
+    KeyEncryptionKey own(String namespace, @Nullable HasMetadata about) {
+        Optional<Secret> found = api.get(Secret.class, namespace, SECRET);
+        return of(found.orElseGet(() -> make(namespace, about)));
+    }
+
+    private Secret make(String namespace, @Nullable HasMetadata about) {
+        Secret secret = new SecretBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(SECRET)
+                .endMetadata()
+                .withImmutable(true)
+                .addToData(KEY, Base64.getEncoder().encodeToString(KeyEncryptionKey.random()))
+                .build();
+        try {
+            Secret made = api.create(secret);
+            String message = SAVE.formatted("Secret " + namespace + "/" + SECRET);
+            LOG.warn(message);
+            if (about != null) {
+                events.from("davit-backup").warning(about, "KeyMade", message);
+            }
+            return made;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == 409) {
+                return secret(namespace, new LocalObjectReference(SECRET)); // created concurrently
+            }
+            throw e;
+        }
+    }
+
+    /** Reads the key from a file, which is created if missing. */
+    static KeyEncryptionKey of(Path file) {
+        try {
+            if (!Files.exists(file)) {
+                make(file);
+                LOG.warn(SAVE.formatted(file));
+            }
+            return KeyEncryptionKey.of(Files.readAllBytes(file));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new BackupException("NoKey", "cannot use the key in %s: %s".formatted(file, e.getMessage()), e);
+        }
+    }
+
+    private static void make(Path file) throws IOException {
+        Path folder = file.toAbsolutePath().getParent();
+        Files.createDirectories(folder);
+        Path whole = Files.createTempFile(
+                folder, "key", "", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try {
+            Files.write(whole, KeyEncryptionKey.random());
+            Files.createLink(file, whole);
+        } catch (FileAlreadyExistsException e) {
+            LOG.debug("{} was created concurrently", file);
+        } finally {
+            Files.delete(whole);
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package io.davit.locations.location;
+
+import io.davit.crds.backup.BackupLocation;
+import io.davit.locations.BackupException;
+import io.davit.operator.Resources;
+import io.davit.operator.Waiting;
+import io.davit.repository.blobstore.AwsSettings;
+import io.davit.repository.blobstore.AzureBlobStore;
+import io.davit.repository.blobstore.AzureContainer;
+import io.davit.repository.blobstore.AzureCredentials;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.GcsBlobStore;
+import io.davit.repository.blobstore.GcsBucket;
+import io.davit.repository.blobstore.GcsCredentials;
+import io.davit.repository.blobstore.Prefixes;
+import io.davit.repository.blobstore.S3BlobStore;
+import io.davit.repository.blobstore.S3Bucket;
+import io.davit.repository.blobstore.S3Upload;
+import io.davit.repository.error.RepositoryException;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens the object store of a BackupLocation. A location with a Secret never uses the operator's own identity, which
+ * the admission policy reserves for cluster administrators.
+ */
+final class ObjectStores {
+
+    private final Function<LocalObjectReference, Secret> secrets;
+    private final Map<String, String> environment;
+
+    /**
+     * @param secrets reads a Secret in the location's namespace
+     * @param environment the operator's environment variables
+     */
+    ObjectStores(Function<LocalObjectReference, Secret> secrets, Map<String, String> environment) {
+        this.secrets = secrets;
+        this.environment = environment;
+    }
+
+    /** Returns empty if the location is not in an object store. */
+    Optional<BlobStore> open(BackupLocation.Spec spec) {
+        try {
+            return Optional.ofNullable(spec.s3())
+                    .map(this::s3)
+                    .or(() -> Optional.ofNullable(spec.azure()).map(this::azure))
+                    .or(() -> Optional.ofNullable(spec.gcs()).map(this::gcs));
+        } catch (IllegalArgumentException e) {
+            throw new BackupException("InvalidLocation", String.valueOf(e.getMessage()));
+        }
+    }
+
+    private BlobStore s3(BackupLocation.S3 settings) {
+        Optional<S3Bucket.Credentials> credentials = Optional.ofNullable(settings.secretRef())
+                .map(secrets)
+                .map(secret -> new S3Bucket.Credentials(
+                        Resources.text(secret, "accessKeyId"),
+                        Resources.text(secret, "secretAccessKey"),
+                        optional(secret, "sessionToken")));
+        AwsSettings defaults = AwsSettings.ofEnvironment(environment);
+        S3Bucket bucket = new S3Bucket(
+                settings.bucket(),
+                Objects.requireNonNullElse(settings.prefix(), ""),
+                endpoint("s3", settings.endpoint(), "https://s3.example.com"),
+                Objects.requireNonNullElseGet(settings.region(), defaults::region),
+                credentials,
+                Optional.ofNullable(settings.caBundle())
+                        .or(() -> defaults.caBundle().map(ObjectStores::caBundle)),
+                Optional.empty(),
+                Optional.ofNullable(settings.forcePathStyle()));
+        S3Upload upload = new S3Upload(settings.storageClass(), settings.serverSideEncryption(), settings.kmsKeyId());
+        // Earlier releases ignored the environment, so their locations in us-east-1 need not name a region.
+        S3Bucket fallback = bucket.withRegion(S3Bucket.DEFAULT_REGION);
+        boolean useFallback =
+                settings.region() == null && !bucket.equals(fallback) && isDenied(bucket) && !isDenied(fallback);
+        return new S3BlobStore(useFallback ? fallback : bucket, upload);
+    }
+
+    private static boolean isDenied(S3Bucket bucket) {
+        try (BlobStore store = new S3BlobStore(bucket)) {
+            store.list(Prefixes.KEYS);
+            return false;
+        } catch (RepositoryException e) {
+            if (e.reason() != RepositoryException.Reason.Denied) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    private static String caBundle(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot read the operator's AWS_CA_BUNDLE " + file, e);
+        }
+    }
+
+    private BlobStore azure(BackupLocation.Azure settings) {
+        return new AzureBlobStore(new AzureContainer(
+                settings.account(),
+                settings.container(),
+                Objects.requireNonNullElse(settings.prefix(), ""),
+                endpoint("azure", settings.endpoint(), "https://example.blob.core.windows.net"),
+                settings.secretRef() == null
+                        ? ownAzureCredentials()
+                        : azureCredentials(secrets.apply(settings.secretRef())),
+                Optional.ofNullable(settings.caBundle())));
+    }
+
+    private AzureCredentials ownAzureCredentials() {
+        return AzureCredentials.of(environment)
+                .orElseThrow(() -> new BackupException(
+                        "Denied",
+                        "no credentials found; set spec.azure.secretRef in the BackupLocation, or enable workload"
+                                + " identity with the pod label azure.workload.identity/use"));
+    }
+
+    private AzureCredentials azureCredentials(Secret secret) {
+        return optional(secret, "accountKey")
+                .<AzureCredentials>map(AzureCredentials.AccountKey::new)
+                .or(() -> optional(secret, "sasToken").map(AzureCredentials.SasToken::new))
+                .or(() -> optional(secret, "clientSecret")
+                        .map(value -> new AzureCredentials.ClientSecret(
+                                AzureCredentials.Principal.of(
+                                        Resources.text(secret, "tenantId").strip(),
+                                        Resources.text(secret, "clientId").strip(),
+                                        environment),
+                                value)))
+                .orElseThrow(() -> new Waiting(
+                        "MissingKey",
+                        "Secret %s has none of the keys accountKey, sasToken and clientSecret"
+                                .formatted(Resources.name(secret))));
+    }
+
+    private BlobStore gcs(BackupLocation.Gcs settings) {
+        return new GcsBlobStore(new GcsBucket(
+                settings.bucket(),
+                Objects.requireNonNullElse(settings.prefix(), ""),
+                endpoint("gcs", settings.endpoint(), "https://storage.googleapis.com"),
+                settings.secretRef() == null
+                        ? GcsCredentials.of(environment)
+                        : new GcsCredentials.ServiceAccountKey(
+                                Resources.text(secrets.apply(settings.secretRef()), "serviceAccountKey")),
+                Optional.ofNullable(settings.caBundle())));
+    }
+
+    private static Optional<String> optional(Secret secret, String key) {
+        return secret.getData() != null && secret.getData().containsKey(key)
+                ? Optional.of(Resources.text(secret, key).strip())
+                : Optional.empty();
+    }
+
+    private static Optional<URI> endpoint(String store, @Nullable String text, String example) {
+        if (text == null) {
+            return Optional.empty();
+        }
+        try {
+            URI uri = new URI(text);
+            if (uri.getHost() != null
+                    && uri.getUserInfo() == null
+                    && uri.getQuery() == null
+                    && ("https".equals(uri.getScheme()) || "http".equals(uri.getScheme()))) {
+                return Optional.of(uri);
+            }
+        } catch (URISyntaxException e) {
+            // reported below
+        }
+        throw new BackupException("InvalidUrl", "spec.%s.endpoint must be a URL such as %s".formatted(store, example));
+    }
+}

@@ -1,0 +1,110 @@
+package io.davit.locations.retention;
+
+import io.davit.crds.backup.Backup;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.Verification;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.TemporalAdjusters;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The retention policy of a Backup. Only verified backups count. The newest of them is always kept, and so is the
+ * newest complete one.
+ *
+ * @param newest how many of the newest backups to keep; null if there is no such rule
+ * @param periods how many daily, weekly, monthly and yearly backups to keep; null if there is no such rule
+ * @param zone the time zone of the periods
+ * @param days for how many days every backup is kept; null if there is no such rule
+ */
+public record RetentionPolicy(
+        @Nullable Integer newest,
+        Backup.@Nullable Gfs periods,
+        ZoneId zone,
+        @Nullable Integer days) {
+
+    /** How long an unverified backup is kept for troubleshooting. */
+    private static final Duration DOUBT = Duration.ofDays(7);
+
+    /** The tolerated clock skew. Runs further in the future have a wrong timestamp, and count as the oldest. */
+    private static final Duration AHEAD = Duration.ofDays(1);
+
+    public RetentionPolicy(@Nullable Integer newest, Backup.@Nullable Gfs periods, ZoneId zone) {
+        this(newest, periods, zone, null);
+    }
+
+    public static RetentionPolicy of(Backup.Spec spec, ZoneId zone) {
+        return new RetentionPolicy(spec.retention(), spec.gfs(), zone, spec.retentionDays());
+    }
+
+    /** Returns the backups that may be deleted. */
+    public List<Run> expired(List<Run> runs, Instant now) {
+        Instant latest = now.plus(AHEAD);
+        List<Run> verified = runs.stream()
+                .filter(Run::isVerified)
+                .sorted(Comparator.comparing((Run run) -> run.started().isBefore(latest))
+                        .thenComparing(Run::started)
+                        .reversed())
+                .toList();
+        if (verified.isEmpty() || (newest == null && periods == null && days == null)) {
+            return List.of();
+        }
+        Set<RunId> kept = kept(verified);
+        // A partial run never displaces a complete one.
+        kept.addAll(kept(verified.stream().filter(run -> !run.isPartial()).toList()));
+        Run last = verified.getFirst();
+        return runs.stream()
+                .filter(run -> run.isVerified() ? !kept.contains(run.id()) : isForgotten(run, last, now))
+                .filter(run -> days == null
+                        || run.started().plus(Duration.ofDays(days)).isBefore(now))
+                .toList();
+    }
+
+    private Set<RunId> kept(List<Run> verified) {
+        Set<RunId> kept = new HashSet<>();
+        verified.stream().limit(newest == null ? 1 : Math.max(1, newest)).forEach(run -> kept.add(run.id()));
+        verified.stream().filter(RetentionPolicy::isComplete).findFirst().ifPresent(run -> kept.add(run.id()));
+        if (periods != null) {
+            keep(verified, periods.daily(), day -> day, kept);
+            keep(verified, periods.weekly(), RetentionPolicy::week, kept);
+            keep(verified, periods.monthly(), day -> day.withDayOfMonth(1), kept);
+            keep(verified, periods.yearly(), day -> day.withDayOfYear(1), kept);
+        }
+        return kept;
+    }
+
+    private static boolean isComplete(Run run) {
+        return run.verification().filter(result -> result.unrestorable() == 0).isPresent();
+    }
+
+    private static LocalDate week(LocalDate day) {
+        return day.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
+    }
+
+    /** Keeps the newest backup from each of the most recent periods that have one. */
+    private void keep(List<Run> verified, int count, UnaryOperator<LocalDate> period, Set<RunId> kept) {
+        Set<LocalDate> seen = new HashSet<>();
+        for (Run run : verified) {
+            LocalDate start = period.apply(LocalDate.ofInstant(run.started(), zone));
+            if (!seen.contains(start) && seen.size() < count) {
+                seen.add(start);
+                kept.add(run.id());
+            }
+        }
+    }
+
+    private static boolean isForgotten(Run run, Run last, Instant now) {
+        // Damage can be found long after the run, and its files may still be recovered from a replica.
+        Instant since = run.verification().map(Verification::time).orElse(run.completed());
+        return run.started().isBefore(last.started()) && since.plus(DOUBT).isBefore(now);
+    }
+}

@@ -1,0 +1,69 @@
+package io.davit.locations.retention;
+
+import io.davit.crds.backup.Takeover;
+import io.davit.locations.location.ClusterIdentity;
+import io.davit.repository.run.Run;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Divides the runs of a schedule into those that a cluster's retention counts and may delete, and those that it leaves alone.
+ *
+ * @param cluster its ID
+ */
+public record RunOwnership(String cluster, List<Run> own, List<Run> foreign) {
+
+    /** The placeholder for runs that record no cluster. */
+    private static final String UNKNOWN = "unknown";
+
+    /** @param hasObject whether the object that wrote a run is in this cluster: the only proof for a run that records no cluster, and none in a cluster that was restored from a snapshot */
+    public static RunOwnership of(
+            List<Run> runs, String cluster, @Nullable Takeover takeover, Predicate<Run> hasObject) {
+        List<String> taken = takeover != null && takeover.by().equals(cluster) ? takeover.from() : List.of();
+        Map<Boolean, List<Run>> parts = runs.stream()
+                .collect(Collectors.partitioningBy(run -> taken.contains(writer(run))
+                        || run.cluster()
+                                .map(cluster::equals)
+                                .orElseGet(() -> !ClusterIdentity.isRestored(cluster) && hasObject.test(run))));
+        return new RunOwnership(cluster, parts.getOrDefault(true, List.of()), parts.getOrDefault(false, List.of()));
+    }
+
+    private static String writer(Run run) {
+        return run.cluster().orElse(UNKNOWN);
+    }
+
+    /** Returns the notice for the schedule's owner. */
+    public Notice notice() {
+        return new Notice(
+                cluster,
+                foreign.size(),
+                foreign.stream().map(RunOwnership::writer).distinct().sorted().toList());
+    }
+
+    /** The number of runs that retention ignores, and the clusters that wrote them. */
+    public record Notice(String cluster, int runs, List<String> writers) {
+
+        /** The notice for a location without runs of other clusters. */
+        public static final Notice NONE = new Notice("", 0, List.of());
+
+        public Optional<Condition> condition() {
+            if (runs == 0) {
+                return Optional.empty();
+            }
+            return Optional.of(new ConditionBuilder()
+                    .withType("ForeignRuns")
+                    .withStatus("True")
+                    .withReason("NotTakenOver")
+                    .withMessage(("Retention ignores runs that this cluster is not known to have written (%d)."
+                                    + " If no other cluster needs them, set spec.takeover to {by: %s, from: %s}")
+                            .formatted(runs, cluster, writers))
+                    .build());
+        }
+    }
+}

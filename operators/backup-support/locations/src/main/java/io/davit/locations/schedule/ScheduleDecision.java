@@ -1,0 +1,69 @@
+package io.davit.locations.schedule;
+
+import io.davit.crds.backup.Backup.ConcurrencyPolicy;
+import io.davit.model.cron.CronSchedule;
+import io.davit.operator.Now;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of evaluating a schedule at the current time.
+ *
+ * @param start the scheduled time whose run should start now, if any
+ * @param last the latest scheduled time that has been handled: its run has started or never will
+ * @param missed how many scheduled times have passed without a run since the last evaluation
+ */
+public record ScheduleDecision(Optional<Instant> start, Instant last, long missed) {
+
+    private static final int MOST = 10_000;
+
+    /**
+     * The settings of a schedule other than its cron expression.
+     *
+     * @param suspend whether the schedule is suspended
+     * @param startingDeadlineSeconds how late a run may start; null for no limit
+     */
+    public record Rules(
+            boolean suspend,
+            ConcurrencyPolicy concurrencyPolicy,
+            @Nullable Long startingDeadlineSeconds) {}
+
+    /**
+     * Evaluates a schedule as the CronJob controller does: of several missed times, only the last is run, if its
+     * deadline allows. Times that passed while the schedule was suspended are neither run nor counted as missed. Times
+     * in the future come from a wrong clock and are ignored.
+     *
+     * @param before the latest scheduled time that the previous evaluation handled
+     * @param runs the scheduled times of the existing runs
+     * @param busy whether a run is in progress
+     */
+    public static ScheduleDecision of(
+            Rules rules, CronSchedule schedule, Instant before, Collection<Instant> runs, boolean busy, Now now) {
+        Instant told = now.reached(before) ? before : now.instant();
+        List<Instant> started = runs.stream().filter(now::reached).toList();
+        Instant settled =
+                Collections.max(Stream.concat(Stream.of(told), started.stream()).toList());
+        schedule.next(settled, now.instant()).ifPresent(now::reached);
+        Optional<Instant> latest = schedule.latest(settled, now.instant());
+        if (rules.suspend()) {
+            return new ScheduleDecision(Optional.empty(), latest.orElse(settled), 0);
+        }
+        boolean late = latest.isPresent() && isTooLate(rules, latest.get(), now);
+        boolean waits = busy && rules.concurrencyPolicy() == ConcurrencyPolicy.Forbid;
+        Optional<Instant> start = late || waits ? Optional.empty() : latest;
+        Instant last = late ? latest.get() : start.orElse(settled);
+        long made =
+                started.stream().filter(time -> time.isAfter(told)).distinct().count() + (start.isPresent() ? 1 : 0);
+        return new ScheduleDecision(start, last, Math.max(0, schedule.count(told, last, MOST) - made));
+    }
+
+    private static boolean isTooLate(Rules rules, Instant time, Now now) {
+        return rules.startingDeadlineSeconds() != null
+                && now.reached(time.plusSeconds(rules.startingDeadlineSeconds() + 1));
+    }
+}

@@ -1,0 +1,5 @@
+/** Evaluates backup schedules. */
+@NullMarked
+package io.davit.locations.schedule;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,35 @@
+package io.davit.locations.location;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.locations.BackupException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DefaultLocationTest {
+
+    private static final DefaultLocation HOME = new DefaultLocation(Path.of("/backups"), null);
+
+    @Test
+    void givesEachNamespaceADirectory() {
+        assertThat(HOME.own()).isEqualTo(Path.of("/backups/own"));
+        assertThat(HOME.of("a", "own")).isEqualTo(Path.of("/backups/namespaces/a/own"));
+        assertThat(HOME.of("a", "x/y..z")).isEqualTo(Path.of("/backups/namespaces/a/x/y..z"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " ", "/etc", "..", "../b/x", "x/../../b", "x/..", ".", "x\0"})
+    void refusesPathsThatLeadOut(String path) {
+        assertThatThrownBy(() -> HOME.of("a", path))
+                .isInstanceOf(BackupException.class)
+                .hasMessageContaining("spec.directory.path");
+    }
+
+    @Test
+    void saysWhatIsMissing() {
+        assertThatThrownBy(() -> new DefaultLocation(null, null).own()).hasMessageContaining("davit.backup.directory");
+    }
+}

@@ -1,0 +1,61 @@
+package io.davit.locations.retention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.crds.backup.Takeover;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+class RunOwnershipTest {
+
+    private static final List<Run> RUNS = List.of(
+            run("of-a", "a"), run("of-b", "b"), run("of-c", "c"), run("old-with-object", null), run("old", null));
+
+    private static Run run(String name, @Nullable String cluster) {
+        ObjectNode facts = JsonNodeFactory.instance.objectNode();
+        if (cluster != null) {
+            facts.put("clusterUid", cluster);
+        }
+        return new Run(new RunId("shop/nightly", name), Instant.EPOCH, Instant.EPOCH, 1, 1, 1, facts, Optional.empty());
+    }
+
+    private static RunOwnership inA(@Nullable Takeover takeover) {
+        return RunOwnership.of(RUNS, "a", takeover, run -> !run.id().name().equals("old"));
+    }
+
+    private static List<String> own(@Nullable Takeover takeover) {
+        return inA(takeover).own().stream().map(run -> run.id().name()).toList();
+    }
+
+    @Test
+    void aRunThatRecordsNoClusterNeedsItsObjectAsProof() {
+        assertThat(own(null)).containsExactly("of-a", "old-with-object");
+        assertThat(inA(null).notice().condition().orElseThrow().getMessage())
+                .contains("(3)", "{by: a, from: [b, c, unknown]}");
+    }
+
+    @Test
+    void aTakeoverCoversOnlyTheNamedClusters() {
+        assertThat(own(new Takeover("a", List.of("b", "unknown"))))
+                .containsExactly("of-a", "of-b", "old-with-object", "old");
+    }
+
+    @Test
+    void aTakeoverByAnotherClusterHasNoEffect() {
+        assertThat(own(new Takeover("c", List.of("b", "unknown")))).isEqualTo(own(null));
+    }
+
+    @Test
+    void aClusterThatWasRestoredFromASnapshotOwnsNothingOfTheOriginal() {
+        assertThat(RunOwnership.of(RUNS, "a.0123abcd", new Takeover("a", List.of("b")), _ -> true)
+                        .own())
+                .isEmpty();
+    }
+}

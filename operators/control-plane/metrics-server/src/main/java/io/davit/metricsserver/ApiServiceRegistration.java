@@ -1,0 +1,73 @@
+package io.davit.metricsserver;
+
+import io.davit.pki.Pem;
+import io.fabric8.kubernetes.api.model.APIService;
+import io.fabric8.kubernetes.api.model.APIServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.List;
+
+/** Registers the metrics API with the API server through a Service and an APIService. */
+final class ApiServiceRegistration {
+
+    private static final String NAMESPACE = "kube-system";
+    private static final String SERVICE = "davit-metrics";
+    private static final String API_SERVICE = "v1beta1.metrics.k8s.io";
+
+    /** The host name that the serving certificate must have. */
+    static final String HOST = SERVICE + "." + NAMESPACE + ".svc";
+
+    private final KubernetesClient client;
+
+    ApiServiceRegistration(KubernetesClient client) {
+        this.client = client;
+    }
+
+    /** Returns whether no other metrics server is registered. One that a user installs takes precedence. */
+    boolean isFree() {
+        APIService present =
+                client.resources(APIService.class).withName(API_SERVICE).get();
+        return present == null
+                || (present.getSpec().getService() != null
+                        && SERVICE.equals(present.getSpec().getService().getName()));
+    }
+
+    void write(int port, X509Certificate authority) {
+        client.resource(new ServiceBuilder()
+                        .withNewMetadata()
+                        .withNamespace(NAMESPACE)
+                        .withName(SERVICE)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withType("ExternalName")
+                        .withExternalName("localhost")
+                        .endSpec()
+                        .build())
+                .forceConflicts()
+                .serverSideApply();
+        client.resource(new APIServiceBuilder()
+                        .withNewMetadata()
+                        .withName(API_SERVICE)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withGroup("metrics.k8s.io")
+                        .withVersion("v1beta1")
+                        .withGroupPriorityMinimum(100)
+                        .withVersionPriority(100)
+                        .withCaBundle(Base64.getEncoder()
+                                .encodeToString(
+                                        Pem.certificates(List.of(authority)).getBytes(StandardCharsets.US_ASCII)))
+                        .withNewService()
+                        .withNamespace(NAMESPACE)
+                        .withName(SERVICE)
+                        .withPort(port)
+                        .endService()
+                        .endSpec()
+                        .build())
+                .forceConflicts()
+                .serverSideApply();
+    }
+}

@@ -1,0 +1,66 @@
+package io.davit.metricsserver;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.davit.model.concurrent.Concurrently;
+import io.davit.operator.client.ClusterClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the resource usage of nodes and pods from the kubelets, and caches it for a few seconds. */
+final class KubeletScraper {
+
+    private static final Logger LOG = LoggerFactory.getLogger(KubeletScraper.class);
+    private static final Duration FRESH = Duration.ofSeconds(10);
+    private static final int AT_ONCE = 16;
+
+    private final ClusterClient api;
+    private final Supplier<Instant> clock;
+    private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+
+    KubeletScraper(ClusterClient api, Supplier<Instant> clock) {
+        this.api = api;
+        this.clock = clock;
+    }
+
+    private record Answer(Instant at, JsonNode summary) {}
+
+    /** Returns the stats summary of each node that responds. */
+    Map<String, JsonNode> of(Collection<String> nodes) {
+        answers.values().removeIf(answer -> isOld(answer));
+        Map<String, JsonNode> summaries = new HashMap<>();
+        Concurrently.map(
+                        Set.copyOf(nodes),
+                        AT_ONCE,
+                        node -> Map.entry(
+                                node, answers.computeIfAbsent(node, this::ask).summary()))
+                .stream()
+                .filter(each -> !each.getValue().isMissingNode())
+                .forEach(each -> summaries.put(each.getKey(), each.getValue()));
+        return summaries;
+    }
+
+    private boolean isOld(Answer answer) {
+        return answer.at().plus(FRESH).isBefore(clock.get());
+    }
+
+    private Answer ask(String node) {
+        JsonNode summary;
+        try {
+            summary = api.read("/api/v1/nodes/" + node + "/proxy/stats/summary", JsonNode.class);
+        } catch (KubernetesClientException e) {
+            LOG.warn("cannot scrape node {}: {}", node, e.getMessage());
+            summary = MissingNode.getInstance();
+        }
+        return new Answer(clock.get(), summary);
+    }
+}

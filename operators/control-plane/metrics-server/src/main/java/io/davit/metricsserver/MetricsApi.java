@@ -1,0 +1,245 @@
+package io.davit.metricsserver;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpsExchange;
+import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the {@code nodes} and {@code pods} resources of {@code metrics.k8s.io/v1beta1}. */
+final class MetricsApi implements HttpHandler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MetricsApi.class);
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String VERSION = "metrics.k8s.io/v1beta1";
+    private static final String BASE = "/apis/" + VERSION;
+    private static final String WINDOW = "10s";
+    private static final long KIBI = 1024;
+
+    private final KubernetesClient client;
+    private final KubeletScraper kubeletScraper;
+    private final RequestHeaderAuthentication proxies;
+
+    MetricsApi(KubernetesClient client, KubeletScraper kubeletScraper, RequestHeaderAuthentication proxies) {
+        this.client = client;
+        this.kubeletScraper = kubeletScraper;
+        this.proxies = proxies;
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            ObjectNode answer;
+            try {
+                answer = answer(exchange);
+            } catch (KubernetesClientException e) {
+                answer = status(e.getCode() == 0 ? 500 : e.getCode(), "", String.valueOf(e.getMessage()));
+            } catch (RuntimeException e) {
+                LOG.warn(
+                        "metrics request failed path={}",
+                        exchange.getRequestURI().getPath(),
+                        e);
+                answer = status(500, "InternalError", "Internal error occurred: " + e.getMessage());
+            }
+            byte[] body = JSON.writeValueAsBytes(answer);
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(answer.path("code").asInt(200), body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    private ObjectNode answer(HttpExchange exchange) throws IOException {
+        X509Certificate shown =
+                (X509Certificate) ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0];
+        if (!proxies.allow(shown)) {
+            return status(401, "Unauthorized", "Unauthorized");
+        }
+        String path = exchange.getRequestURI().getPath();
+        if (path.equals(BASE)) {
+            return resources();
+        }
+        if (!exchange.getRequestMethod().equals("GET")) {
+            return status(405, "MethodNotAllowed", "the server does not allow this method on the requested resource");
+        }
+        ListOptions options = options(exchange.getRequestURI().getRawQuery());
+        String[] parts =
+                path.startsWith(BASE + "/") ? path.substring(BASE.length() + 1).split("/") : new String[0];
+        return switch (parts.length == 0 ? "" : parts[0] + parts.length) {
+            case "nodes1" -> nodes(options);
+            case "nodes2" -> one(nodes(named(parts[1])), "nodes", parts[1]);
+            case "pods1" -> pods("", options);
+            case "namespaces3" -> parts[2].equals("pods") ? pods(parts[1], options) : missing();
+            case "namespaces4" ->
+                parts[2].equals("pods")
+                        ? one(pods(parts[1], named(parts[3])), "pods", parts[1] + "/" + parts[3])
+                        : missing();
+            default -> missing();
+        };
+    }
+
+    private static ObjectNode missing() {
+        return status(404, "NotFound", "the server could not find the requested resource");
+    }
+
+    private static ObjectNode resources() {
+        ObjectNode list = JSON.createObjectNode()
+                .put("kind", "APIResourceList")
+                .put("apiVersion", "v1")
+                .put("groupVersion", VERSION);
+        ArrayNode resources = list.putArray("resources");
+        resource(resources.addObject(), "nodes", false, "NodeMetrics");
+        resource(resources.addObject(), "pods", true, "PodMetrics");
+        return list;
+    }
+
+    private static void resource(ObjectNode resource, String name, boolean namespaced, String kind) {
+        resource.put("name", name)
+                .put("singularName", "")
+                .put("namespaced", namespaced)
+                .put("kind", kind)
+                .putArray("verbs")
+                .add("get")
+                .add("list");
+    }
+
+    private static ListOptions named(String name) {
+        return new ListOptionsBuilder()
+                .withFieldSelector("metadata.name=" + name)
+                .build();
+    }
+
+    /** Extracts the selectors from a query, to pass them to the API server when listing nodes and pods. */
+    private static ListOptions options(String query) {
+        Map<String, String> given = new HashMap<>();
+        Stream.of(Objects.requireNonNullElse(query, "").split("&")).forEach(each -> {
+            String[] pair = each.split("=", 2);
+            given.put(pair[0], pair.length < 2 ? "" : URLDecoder.decode(pair[1], StandardCharsets.UTF_8));
+        });
+        return new ListOptionsBuilder()
+                .withLabelSelector(given.get("labelSelector"))
+                .withFieldSelector(given.get("fieldSelector"))
+                .build();
+    }
+
+    private ObjectNode nodes(ListOptions options) {
+        List<Node> nodes = client.nodes().list(options).getItems();
+        Map<String, JsonNode> summaries = kubeletScraper.of(
+                nodes.stream().map(node -> node.getMetadata().getName()).toList());
+        ObjectNode list = list("NodeMetricsList");
+        for (Node node : nodes) {
+            JsonNode of = summaries
+                    .getOrDefault(node.getMetadata().getName(), JSON.createObjectNode())
+                    .path("node");
+            if (isMeasured(of)) {
+                ObjectNode item = item(list, "NodeMetrics", node.getMetadata(), of);
+                use(item.putObject("usage"), of);
+            }
+        }
+        return list;
+    }
+
+    private ObjectNode pods(String namespace, ListOptions options) {
+        List<Pod> pods = (namespace.isEmpty()
+                        ? client.pods().inAnyNamespace()
+                        : client.pods().inNamespace(namespace))
+                .list(options).getItems().stream()
+                        .filter(pod -> pod.getSpec().getNodeName() != null
+                                && !pod.getSpec().getNodeName().isEmpty())
+                        .toList();
+        Map<String, JsonNode> measured = new HashMap<>();
+        kubeletScraper
+                .of(pods.stream().map(pod -> pod.getSpec().getNodeName()).toList())
+                .values()
+                .forEach(summary -> summary.path("pods")
+                        .forEach(pod ->
+                                measured.put(pod.path("podRef").path("uid").asText(), pod)));
+        ObjectNode list = list("PodMetricsList");
+        for (Pod pod : pods) {
+            JsonNode of = measured.get(pod.getMetadata().getUid());
+            if (of != null && of.path("containers").valueStream().anyMatch(MetricsApi::isMeasured)) {
+                ObjectNode item = item(list, "PodMetrics", pod.getMetadata(), of);
+                ArrayNode containers = item.putArray("containers");
+                of.path("containers")
+                        .valueStream()
+                        .filter(MetricsApi::isMeasured)
+                        .forEach(each -> use(
+                                containers
+                                        .addObject()
+                                        .put("name", each.path("name").asText())
+                                        .putObject("usage"),
+                                each));
+            }
+        }
+        return list;
+    }
+
+    private static boolean isMeasured(JsonNode of) {
+        return of.path("cpu").has("usageNanoCores") && of.path("memory").has("workingSetBytes");
+    }
+
+    private static ObjectNode list(String kind) {
+        ObjectNode list = JSON.createObjectNode().put("kind", kind).put("apiVersion", VERSION);
+        list.putObject("metadata");
+        list.putArray("items");
+        return list;
+    }
+
+    private static ObjectNode item(ObjectNode list, String kind, ObjectMeta of, JsonNode measured) {
+        JsonNode time = measured.path("cpu").has("time")
+                ? measured.path("cpu").path("time")
+                : measured.path("containers").path(0).path("cpu").path("time");
+        ObjectNode item =
+                ((ArrayNode) list.path("items")).addObject().put("kind", kind).put("apiVersion", VERSION);
+        ObjectNode metadata = item.putObject("metadata").put("name", of.getName());
+        if (of.getNamespace() != null) {
+            metadata.put("namespace", of.getNamespace());
+        }
+        metadata.put("creationTimestamp", time.asText());
+        if (of.getLabels() != null && !of.getLabels().isEmpty()) {
+            metadata.set("labels", JSON.valueToTree(of.getLabels()));
+        }
+        return item.put("timestamp", time.asText()).put("window", WINDOW);
+    }
+
+    /** Writes the usage in the units that metrics-server uses. */
+    private static void use(ObjectNode usage, JsonNode measured) {
+        usage.put("cpu", measured.path("cpu").path("usageNanoCores").asLong() + "n")
+                .put("memory", measured.path("memory").path("workingSetBytes").asLong() / KIBI + "Ki");
+    }
+
+    /** Returns the only item of a list. */
+    private static ObjectNode one(ObjectNode list, String resource, String name) {
+        return list.path("items").isEmpty()
+                ? status(404, "NotFound", resource + ".metrics.k8s.io \"" + name + "\" not found")
+                : (ObjectNode) list.path("items").path(0);
+    }
+
+    private static ObjectNode status(int code, String reason, String message) {
+        ObjectNode status = JSON.createObjectNode().put("kind", "Status").put("apiVersion", "v1");
+        status.putObject("metadata");
+        return status.put("status", "Failure")
+                .put("message", message)
+                .put("reason", reason)
+                .put("code", code);
+    }
+}

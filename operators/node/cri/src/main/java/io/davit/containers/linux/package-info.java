@@ -1,5 +1,0 @@
-/** Access to the Linux host: system information, mounts and external programs. */
-@NullMarked
-package io.davit.containers.linux;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The volumes of pods, as directories of the node. */
-@NullMarked
-package io.davit.containers.volumes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,210 @@
+package io.davit.cri;
+
+import io.davit.cri.api.CriClient;
+import io.davit.cri.linux.Mounts;
+import io.davit.cri.network.NodeNetwork;
+import io.davit.cri.pods.CriRuntime;
+import io.davit.cri.pods.NodeContext;
+import io.davit.cri.settings.NodeSettings;
+import io.davit.kubelet.access.ClusterView;
+import io.davit.kubelet.server.KubeletApi;
+import io.davit.kubelet.server.KubeletServer;
+import io.davit.network.state.NetworkState;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The kubelet of this machine. It runs as a controller whose client is authenticated as the node. */
+public final class ContainerNode implements Controller {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerNode.class);
+    private static final Key STATUS = new Key(null, "status");
+    private static final Duration SOON = Duration.ofMillis(250);
+    private static final int QUICK_TRIES = 40;
+
+    private final NodeSettings settings;
+    private final List<X509Certificate> authorities;
+    private final Runnable ready;
+    private final Consumer<InetSocketAddress> relayed;
+
+    /**
+     * @param authorities the CAs that sign the API server's client certificate
+     * @param ready called whenever the node becomes ready
+     * @param relayed receives the address at which pods reach an API server that listens on loopback
+     */
+    public ContainerNode(
+            NodeSettings settings,
+            List<X509Certificate> authorities,
+            Runnable ready,
+            Consumer<InetSocketAddress> relayed) {
+        this.settings = settings;
+        this.authorities = authorities;
+        this.ready = ready;
+        this.relayed = relayed;
+    }
+
+    @Override
+    public String name() {
+        return "node";
+    }
+
+    @Override
+    public Reconciler start(Cluster cluster) {
+        Work work = new Work(cluster);
+        cluster.enqueue(STATUS);
+        cluster.enqueue(NodeNetwork.KEY);
+        cluster.enqueue(PodEvictor.KEY);
+        return work::reconcile;
+    }
+
+    private final class Work implements ClusterView {
+
+        private final Cluster cluster;
+        private final NodeNetwork network;
+        private final NodeContext node;
+        private final CriRuntime runtime;
+        private final Cache<Node> nodes;
+        private final NodePods pods;
+        private final PodEvictor evictor;
+        private final PressureMonitor pressure = new PressureMonitor(settings);
+        private final NodeStatusReporter report;
+        private final Optional<StaticPods> staticPods;
+        private boolean begun;
+        private int unready = 1;
+
+        Work(Cluster cluster) {
+            this.cluster = cluster;
+            CriClient cri = new CriClient(settings.socket());
+            cluster.onStop(cri);
+            this.network = new NodeNetwork(cluster, settings, cri, relayed);
+            cluster.onStop(network);
+            this.node = new NodeContext(
+                    cluster,
+                    settings,
+                    cri,
+                    network,
+                    NodeStatusReporter.allocatable(settings),
+                    cgroupParent(cri),
+                    RuntimeOwnership.labels(settings.directory()));
+            this.runtime = new CriRuntime(node);
+            cluster.onStop(runtime);
+            this.nodes = cluster.watch(
+                    Node.class, each -> each.getMetadata().getName().equals(settings.name()) ? STATUS : null);
+            this.pods = new NodePods(node, runtime, nodes);
+            this.evictor = new PodEvictor(node, runtime, pods, pressure, runtime.access(this)::usage);
+            KubeletServer server = KubeletServer.start(
+                    new KubeletApi(this, runtime.access(this), settings.name()), authorities, settings.listening());
+            cluster.onStop(server);
+            this.report = new NodeStatusReporter(node, pressure, server, runtime.version());
+            this.staticPods = settings.staticPods().map(directory -> new StaticPods(cluster, directory));
+            cluster.cache(PersistentVolume.class).onChange(change -> reclaim(change.object()));
+        }
+
+        Result reconcile(Key key) throws IOException {
+            if (key.equals(STATUS)) {
+                return heartbeat();
+            }
+            if (key.equals(PodEvictor.KEY)) {
+                return evictor.reconcile();
+            }
+            return key.equals(NodeNetwork.KEY) ? network.reconcile() : pods.reconcile(key);
+        }
+
+        private Result heartbeat() throws IOException {
+            if (!begun) {
+                begun = true;
+                runtime.begin();
+            }
+            Optional<Node> own = nodes.get(new Key(null, settings.name()));
+            Optional<String> problem = report.report(own, cluster.now());
+            if (problem.isEmpty() && unready > 0) {
+                ready.run();
+            }
+            unready = problem.isEmpty() ? 0 : unready + 1;
+            if (unready == QUICK_TRIES) {
+                LOG.warn("Node {} is not ready: {}", settings.name(), problem.orElse(""));
+            }
+            if (staticPods.isPresent() && own.isPresent()) {
+                staticPods.get().sync(own.get(), pods.all());
+            }
+            return Result.requeueAfter(unready > 0 && unready < QUICK_TRIES ? SOON : NodeStatusReporter.INTERVAL);
+        }
+
+        /** Deletes the data of a released volume. A volume that is merely missing keeps its data. */
+        private void reclaim(PersistentVolume volume) {
+            Path directory = node.directory()
+                    .persistentVolumes()
+                    .resolve(volume.getMetadata().getName());
+            if (volume.getSpec().getLocal() != null
+                    && directory.toString().equals(volume.getSpec().getLocal().getPath())
+                    && "Delete".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())
+                    && volume.getStatus() != null
+                    && "Released".equals(volume.getStatus().getPhase())) {
+                Thread.ofVirtual().name("reclaim-volume").start(() -> delete(directory));
+            }
+        }
+
+        private synchronized void delete(Path volume) {
+            try {
+                Mounts.remove(volume);
+            } catch (IOException | UncheckedIOException e) {
+                LOG.warn("The released volume {} was not deleted: {}", volume, e.toString());
+            }
+        }
+
+        private String cgroupParent(CriClient cri) {
+            boolean systemd = cri.configuration().replace(" ", "").contains("\"SystemdCgroup\":true");
+            return systemd
+                    ? "kubepods.slice"
+                    : Path.of("/", settings.cgroupRoot(), "kubepods").toString();
+        }
+
+        @Override
+        public ClusterClient api(String name) {
+            return cluster.api();
+        }
+
+        @Override
+        public Collection<Pod> pods() {
+            return pods.all();
+        }
+
+        @Override
+        public Optional<Pod> pod(String namespace, String name) {
+            return pods.get(new Key(namespace, name));
+        }
+
+        @Override
+        public NetworkState network() {
+            return network.state();
+        }
+
+        @Override
+        public Instant now() {
+            return cluster.now();
+        }
+
+        @Override
+        public void changed(Pod pod) {
+            cluster.enqueue(Key.of(pod));
+        }
+    }
+}

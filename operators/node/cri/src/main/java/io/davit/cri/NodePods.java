@@ -1,0 +1,198 @@
+package io.davit.cri;
+
+import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.pods.CriRuntime;
+import io.davit.cri.pods.NodeContext;
+import io.davit.cri.pods.PodResizer;
+import io.davit.cri.pods.SecurityContextMapper;
+import io.davit.kubelet.PodSynchronizer;
+import io.davit.kubelet.admission.AllocatedResources;
+import io.davit.kubelet.admission.PodAdmitter;
+import io.davit.kubelet.admission.Rejection;
+import io.davit.kubelet.eviction.CriticalPodPreemption;
+import io.davit.kubelet.eviction.CriticalPods;
+import io.davit.kubelet.eviction.TerminationReason;
+import io.davit.network.state.IpAddresses;
+import io.davit.operator.Events;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Controller.Result;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Manages the node's pods: admits them, terminates them, and cleans up deleted ones. */
+final class NodePods {
+
+    private static final Duration MAKING_ROOM = Duration.ofMillis(500);
+    private static final Duration RESIZE_RETRY = Duration.ofSeconds(10);
+
+    /** How long an evicted pod that does not stop can delay the next eviction. */
+    private static final Duration EVICTION_TIMEOUT = Duration.ofMinutes(1);
+
+    private static final TerminationReason DEADLINE = new TerminationReason(
+            "DeadlineExceeded", "Pod was active on the node longer than the specified deadline", "");
+
+    private final NodeContext node;
+    private final CriRuntime runtime;
+    private final Cache<Pod> pods;
+    private final PodAdmitter podAdmitter;
+    private final PodResizer resizer;
+    private final PodSynchronizer podSynchronizer;
+
+    /**
+     * Pods to terminate. Each is terminated in its own reconciliation, so that nothing restarts it
+     * concurrently.
+     */
+    private final Map<Owner, Termination> ending = new ConcurrentHashMap<>();
+
+    /** @param deadline when the containers are killed */
+    private record Termination(TerminationReason why, Instant deadline) {}
+
+    NodePods(NodeContext node, CriRuntime runtime, Cache<Node> nodes) {
+        this.node = node;
+        this.runtime = runtime;
+        this.pods = node.cluster().watch(Pod.class, pod -> isHere(pod) ? Key.of(pod) : null);
+        this.resizer = new PodResizer(node, runtime);
+        this.podAdmitter = new PodAdmitter(pods, nodes);
+        this.podSynchronizer = PodSynchronizer.ofNode(node.cluster(), runtime);
+    }
+
+    Optional<Pod> get(Key key) {
+        return pods.get(key).filter(this::isHere);
+    }
+
+    List<Pod> all() {
+        return pods.all().stream().filter(this::isHere).toList();
+    }
+
+    Result reconcile(Key key) throws IOException {
+        Pod pod = get(key).orElse(null);
+        String uid = pod == null ? "" : pod.getMetadata().getUid();
+        runtime.removeOthers(key, uid);
+        ending.keySet()
+                .removeIf(owner -> owner.pod().equals(key) && !owner.uid().equals(uid));
+        if (pod == null) {
+            return Result.done();
+        }
+        String address = node.settings().address();
+        if (IpAddresses.hasEnded(pod)) {
+            runtime.finish(pod);
+            ending.remove(Owner.of(pod));
+            return podSynchronizer.attend(pod, address, UnaryOperator.identity());
+        }
+        Optional<Duration> left = timeLeft(pod);
+        if (left.filter(time -> !time.isPositive()).isPresent()) {
+            terminate(pod, DEADLINE);
+        }
+        Termination termination = ending.get(Owner.of(pod));
+        if (termination != null) {
+            Instant deadline = Optional.ofNullable(pod.getMetadata().getDeletionTimestamp())
+                    .map(Instant::parse)
+                    .filter(termination.deadline()::isAfter)
+                    .orElse(termination.deadline());
+            return podSynchronizer.end(pod, address, termination.why(), deadline);
+        }
+        Optional<Rejection> forbidden = forbiddenSysctl(pod);
+        if (forbidden.isPresent()) {
+            return podSynchronizer.reject(pod, forbidden.get());
+        }
+        Optional<Rejection> rejection = podAdmitter.check(pod);
+        if (rejection.isPresent()) {
+            return makeRoom(pod) ? Result.requeueAfter(MAKING_ROOM) : podSynchronizer.reject(pod, rejection.get());
+        }
+        Optional<Duration> retry = PodResizer.isUnfinished(pod) ? Optional.of(RESIZE_RETRY) : Optional.empty();
+        return new Result(Stream.of(sync(pod).after(), left, retry)
+                .flatMap(Optional::stream)
+                .min(Comparator.naturalOrder()));
+    }
+
+    private Result sync(Pod pod) {
+        if (pod.getStatus().getStartTime() == null) {
+            UnsupportedFeatures.warning(pod)
+                    .ifPresent(
+                            message -> podSynchronizer.record(pod, Events.Type.WARNING, "UnsupportedFeature", message));
+        }
+        Optional<Rejection> pending = podAdmitter.resize(pod);
+        Pod granted = pending.isPresent() ? AllocatedResources.applyTo(pod) : pod;
+        try {
+            return podSynchronizer.attend(granted, node.settings().address(), status -> {
+                PodStatus next = ContainerStatusDetails.addTo(status, pod);
+                resizer.resize(granted, next, pending);
+                return next;
+            });
+        } finally {
+            runtime.recordStarts(pod);
+        }
+    }
+
+    private static Optional<Rejection> forbiddenSysctl(Pod pod) {
+        return SecurityContextMapper.forbiddenSysctl(pod.getSpec())
+                .map(name -> new Rejection("SysctlForbidden", "forbidden sysctl: \"" + name + "\" not allowlisted"));
+    }
+
+    private boolean makeRoom(Pod refused) {
+        Map<String, Long> missing = podAdmitter.missing(refused);
+        if (!CriticalPods.is(refused) || missing.isEmpty()) {
+            return false;
+        }
+        if (ending.isEmpty()) {
+            CriticalPodPreemption.victims(refused, missing, running())
+                    .forEach(victim -> terminate(victim, CriticalPodPreemption.end()));
+        }
+        return !ending.isEmpty();
+    }
+
+    /** Returns whether the resources of an evicted pod are still to be freed. */
+    boolean isEvicting() {
+        Instant overdue = node.cluster().now().minus(EVICTION_TIMEOUT);
+        return ending.values().stream()
+                .anyMatch(each -> TerminationReason.isEviction(each.why().reason())
+                        && each.deadline().isAfter(overdue));
+    }
+
+    /** Starts terminating a pod with its grace period, which an eviction shortens to one second. */
+    synchronized void terminate(Pod pod, TerminationReason why) {
+        long grace = TerminationReason.isEviction(why.reason())
+                ? 1
+                : Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L);
+        Instant deadline = node.cluster().now().plusSeconds(Math.min(grace, Integer.MAX_VALUE));
+        Termination before = ending.get(Owner.of(pod));
+        if (before == null || deadline.isBefore(before.deadline())) {
+            ending.put(Owner.of(pod), new Termination(why, deadline));
+            podSynchronizer.record(
+                    pod, why.equals(DEADLINE) ? Events.Type.NORMAL : Events.Type.WARNING, why.reason(), why.message());
+            node.cluster().enqueue(Key.of(pod));
+        }
+    }
+
+    List<Pod> running() {
+        return all().stream()
+                .filter(pod -> pod.getStatus().getStartTime() != null && !IpAddresses.hasEnded(pod))
+                .toList();
+    }
+
+    private Optional<Duration> timeLeft(Pod pod) {
+        Long seconds = pod.getSpec().getActiveDeadlineSeconds();
+        String start = pod.getStatus().getStartTime();
+        return seconds == null || start == null
+                ? Optional.empty()
+                : Optional.of(Duration.between(
+                        node.cluster().now(), Instant.parse(start).plusSeconds(seconds)));
+    }
+
+    private boolean isHere(Pod pod) {
+        return node.settings().name().equals(pod.getSpec().getNodeName());
+    }
+}

@@ -1,0 +1,242 @@
+package io.davit.cri;
+
+import io.davit.cri.api.CriClient;
+import io.davit.cri.api.CriException;
+import io.davit.cri.linux.HostInfo;
+import io.davit.cri.pods.NodeContext;
+import io.davit.cri.settings.EvictionThresholds;
+import io.davit.cri.settings.NodeSettings;
+import io.davit.kubelet.NodeLease;
+import io.davit.kubelet.server.KubeletServer;
+import io.davit.kubelet.volumes.LocalVolumeProvisioner;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.ContainerImage;
+import io.fabric8.kubernetes.api.model.DaemonEndpoint;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
+import io.fabric8.kubernetes.api.model.NodeDaemonEndpoints;
+import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.NodeStatusBuilder;
+import io.fabric8.kubernetes.api.model.NodeSystemInfo;
+import io.fabric8.kubernetes.api.model.NodeSystemInfoBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** Registers the Node, and keeps its status and its Lease up to date. */
+final class NodeStatusReporter {
+
+    static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private static final String MANAGER = "?fieldManager=kubelet";
+    private static final int MOST_IMAGES = 50;
+
+    private final NodeContext node;
+    private final NodeSettings settings;
+    private final ClusterClient api;
+    private final PressureMonitor pressure;
+    private final KubeletServer server;
+    private final NodeSystemInfo info;
+    private boolean registered;
+    private @Nullable NodeStatus sent;
+    private List<ContainerImage> images = List.of();
+    private Instant renewed = Instant.EPOCH;
+
+    NodeStatusReporter(NodeContext node, PressureMonitor pressure, KubeletServer server, String runtimeVersion) {
+        this.node = node;
+        this.settings = node.settings();
+        this.api = node.cluster().api();
+        this.pressure = pressure;
+        this.server = server;
+        this.info = new NodeSystemInfoBuilder()
+                .withArchitecture(HostInfo.architecture())
+                .withOperatingSystem("linux")
+                .withOsImage(HostInfo.operatingSystem())
+                .withKernelVersion(System.getProperty("os.version"))
+                .withMachineID(HostInfo.text("/etc/machine-id"))
+                .withSystemUUID(HostInfo.text("/sys/class/dmi/id/product_uuid"))
+                .withBootID(HostInfo.text("/proc/sys/kernel/random/boot_id"))
+                .withContainerRuntimeVersion(runtimeVersion)
+                .withKubeletVersion(
+                        node.cluster().client().getKubernetesVersion().getGitVersion())
+                .withKubeProxyVersion("")
+                .build();
+    }
+
+    static Map<String, Quantity> capacity(NodeSettings settings) {
+        return resources(settings, EvictionThresholds.parse(""));
+    }
+
+    static Map<String, Quantity> allocatable(NodeSettings settings) {
+        return resources(settings, settings.eviction());
+    }
+
+    private static Map<String, Quantity> resources(NodeSettings settings, EvictionThresholds kept) {
+        long memory = HostInfo.memory();
+        long disk = settings.directory().toFile().getTotalSpace();
+        return Map.of(
+                "cpu", new Quantity(Integer.toString(Runtime.getRuntime().availableProcessors())),
+                "memory",
+                        new Quantity(Math.max(0, memory - kept.bytes(EvictionThresholds.MEMORY, memory)) / 1024 + "Ki"),
+                "ephemeral-storage",
+                        new Quantity(Math.max(0, disk - kept.bytes(EvictionThresholds.DISK, disk)) / 1024 + "Ki"),
+                "pods", new Quantity(Integer.toString(settings.maxPods())));
+    }
+
+    /**
+     * Updates the Node. A deleted Node is not registered again until the agent restarts.
+     *
+     * @return why the node is not ready
+     */
+    Optional<String> report(Optional<Node> present, Instant now) {
+        Optional<String> problem = problem();
+        if (present.isPresent()) {
+            update(present.get(), status(present.get().getStatus().getConditions(), problem, now));
+        } else if (!registered) {
+            register(status(List.of(), problem, now));
+        } else {
+            return Optional.of("its Node does not exist");
+        }
+        registered = true;
+        if (!now.isBefore(renewed.plus(INTERVAL.dividedBy(2)))) {
+            try {
+                NodeLease.renew(api, settings.name(), INTERVAL, now);
+            } catch (KubernetesClientException e) {
+                // The webhook that rejects it may be waiting to run on this node.
+                LoggerFactory.getLogger(NodeStatusReporter.class)
+                        .warn("Cannot renew the node's Lease: {}", e.getMessage());
+            }
+            renewed = now;
+        }
+        return problem;
+    }
+
+    private Optional<String> problem() {
+        try {
+            images = node.cri().images().stream()
+                    .sorted(Comparator.comparingLong(CriClient.Image::size)
+                            .reversed()
+                            .thenComparing(CriClient.Image::id))
+                    .limit(MOST_IMAGES)
+                    .map(image -> new ContainerImage(image.names(), image.size()))
+                    .toList();
+            return node.network()
+                    .problem()
+                    .map(why -> "network is not ready: " + why)
+                    .or(node.cri()::problem);
+        } catch (CriException e) {
+            return Optional.of("container runtime is down: " + e.getMessage());
+        }
+    }
+
+    private void register(NodeStatus status) {
+        Node made = new NodeBuilder()
+                .withNewMetadata()
+                .withName(settings.name())
+                .addToLabels(Map.of(
+                        "kubernetes.io/hostname", settings.name(),
+                        "kubernetes.io/os", "linux",
+                        "kubernetes.io/arch", HostInfo.architecture(),
+                        "beta.kubernetes.io/os", "linux",
+                        "beta.kubernetes.io/arch", HostInfo.architecture()))
+                .addToAnnotations(annotations())
+                .endMetadata()
+                .withStatus(status)
+                .build();
+        api.send("POST", Kind.of(Node.class).path(null) + MANAGER, "application/json", made);
+    }
+
+    private void update(Node present, NodeStatus status) {
+        boolean same = status.equals(sent)
+                && status.getConditions().equals(present.getStatus().getConditions())
+                && present.getMetadata()
+                        .getAnnotations()
+                        .entrySet()
+                        .containsAll(annotations().entrySet());
+        if (!same) {
+            Map<String, Object> patch = Map.of("metadata", Map.of("annotations", annotations()), "status", status);
+            api.send(
+                    "PATCH",
+                    Kind.of(Node.class).path(null, settings.name()) + "/status" + MANAGER,
+                    "application/merge-patch+json",
+                    patch);
+            sent = status;
+        }
+    }
+
+    private Map<String, String> annotations() {
+        return Map.of(
+                "davit.io/kubelet-certificate",
+                server.fingerprint(),
+                LocalVolumeProvisioner.DIRECTORY,
+                node.directory().persistentVolumes().toString());
+    }
+
+    private NodeStatus status(List<NodeCondition> before, Optional<String> problem, Instant now) {
+        List<NodeCondition> own = List.of(
+                pressure.has(EvictionThresholds.MEMORY, now)
+                        ? condition(
+                                "MemoryPressure",
+                                true,
+                                "KubeletHasInsufficientMemory",
+                                "kubelet has insufficient memory available")
+                        : condition(
+                                "MemoryPressure",
+                                false,
+                                "KubeletHasSufficientMemory",
+                                "kubelet has sufficient memory available"),
+                pressure.has(EvictionThresholds.DISK, now)
+                        ? condition("DiskPressure", true, "KubeletHasDiskPressure", "kubelet has disk pressure")
+                        : condition("DiskPressure", false, "KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
+                condition("PIDPressure", false, "KubeletHasSufficientPID", "kubelet has sufficient PID available"),
+                problem.map(why -> condition("Ready", false, "KubeletNotReady", why))
+                        .orElseGet(() -> condition("Ready", true, "KubeletReady", "kubelet is posting ready status")));
+        List<NodeCondition> all = new ArrayList<>(before);
+        all.removeIf(other -> own.stream().anyMatch(each -> each.getType().equals(other.getType())));
+        own.forEach(each -> all.add(timed(each, before, now)));
+        NodeStatusBuilder status = new NodeStatusBuilder()
+                .addNewAddress(settings.address(), "InternalIP")
+                .addNewAddress(settings.name(), "Hostname")
+                .withCapacity(capacity(settings))
+                .withAllocatable(node.allocatable())
+                .withConditions(all)
+                .withImages(images)
+                .withNodeInfo(info)
+                .withDaemonEndpoints(new NodeDaemonEndpoints(new DaemonEndpoint(server.port())));
+        if (settings.listening().getAddress().isLoopbackAddress()) {
+            status.addNewAddress("localhost", "InternalDNS");
+        }
+        return status.build();
+    }
+
+    private static NodeCondition condition(String type, boolean holds, String reason, String message) {
+        return new NodeCondition(null, null, message, reason, holds ? "True" : "False", type);
+    }
+
+    /** Keeps the timestamps of an unchanged condition, because the Lease is the heartbeat. */
+    private static NodeCondition timed(NodeCondition wanted, List<NodeCondition> before, Instant now) {
+        String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
+        Optional<NodeCondition> same = before.stream()
+                .filter(each -> each.getType().equals(wanted.getType())
+                        && each.getStatus().equals(wanted.getStatus()))
+                .findFirst();
+        return same.filter(each -> wanted.getMessage().equals(each.getMessage()))
+                .orElseGet(() -> new NodeConditionBuilder(wanted)
+                        .withLastHeartbeatTime(time)
+                        .withLastTransitionTime(
+                                same.map(NodeCondition::getLastTransitionTime).orElse(time))
+                        .build());
+    }
+}

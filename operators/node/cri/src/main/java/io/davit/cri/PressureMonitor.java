@@ -1,0 +1,61 @@
+package io.davit.cri;
+
+import io.davit.cri.linux.HostInfo;
+import io.davit.cri.settings.EvictionThresholds;
+import io.davit.cri.settings.NodeSettings;
+import io.davit.kubelet.eviction.EphemeralStorage;
+import io.davit.kubelet.eviction.ResourcePressure;
+import io.davit.model.quantity.Quantity;
+import java.io.File;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Measures memory and disk against the eviction thresholds.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/">Node-pressure eviction</a>
+ */
+final class PressureMonitor {
+
+    /** How long a pressure condition stays set after the pressure ends, to prevent flapping. */
+    private static final Duration TRANSITION = Duration.ofMinutes(5);
+
+    /** An eviction threshold that has been crossed. */
+    record Crossed(ResourcePressure shortage, String available) {}
+
+    private final NodeSettings settings;
+    private final Map<String, Instant> last = new ConcurrentHashMap<>();
+
+    PressureMonitor(NodeSettings settings) {
+        this.settings = settings;
+    }
+
+    Optional<Crossed> memory(Instant now) {
+        return measure(EvictionThresholds.MEMORY, "memory", HostInfo.availableMemory(), HostInfo.memory(), now);
+    }
+
+    Optional<Crossed> disk(Instant now) {
+        File disk = settings.directory().toFile();
+        return measure(
+                EvictionThresholds.DISK, EphemeralStorage.RESOURCE, disk.getUsableSpace(), disk.getTotalSpace(), now);
+    }
+
+    boolean has(String signal, Instant now) {
+        return now.isBefore(last.getOrDefault(signal, Instant.EPOCH).plus(TRANSITION));
+    }
+
+    private Optional<Crossed> measure(String signal, String resource, long available, long capacity, Instant now) {
+        long least = settings.eviction().bytes(signal, capacity);
+        if (available >= least) {
+            return Optional.empty();
+        }
+        last.put(signal, now);
+        return Optional.of(new Crossed(
+                new ResourcePressure(
+                        resource, Optional.of(Quantity.ofBytes(least).toString())),
+                available / 1024 + "Ki"));
+    }
+}

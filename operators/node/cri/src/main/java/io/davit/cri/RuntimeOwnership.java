@@ -1,0 +1,75 @@
+package io.davit.cri;
+
+import io.davit.cri.api.CriClient.SandboxItem;
+import io.davit.cri.linux.HostInfo;
+import io.davit.cri.linux.NodeException;
+import io.davit.cri.volumes.NodeDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the agent of one data directory away from the pods of another. An agent removes every pod that its cluster does
+ * not know, so each sandbox is labeled with the ID of the node directory that created it.
+ */
+final class RuntimeOwnership {
+
+    private static final String ID = "davit.io/node-id";
+    private static final String DIRECTORY = "davit.io/node-directory";
+
+    private RuntimeOwnership() {}
+
+    /** Returns the labels for the sandboxes of a node directory, and gives it an ID if it has none. */
+    static Map<String, String> labels(Path directory) {
+        try {
+            if (id(directory).isEmpty()) {
+                Files.writeString(
+                        directory.resolve("id"),
+                        UUID.randomUUID().toString(),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.SYNC);
+            }
+            return Map.of(ID, id(directory), DIRECTORY, directory.toString());
+        } catch (IOException e) {
+            throw NodeException.of("cannot save the node's ID", e);
+        }
+    }
+
+    /**
+     * Returns whether any sandbox belongs to another directory. Those of earlier releases have no ID, and are
+     * recognized by their pods' files.
+     */
+    static boolean hasForeign(Path directory, List<SandboxItem> sandboxes) {
+        String own = id(directory);
+        NodeDirectory files = new NodeDirectory(directory);
+        return sandboxes.stream()
+                        .anyMatch(each -> !each.labels().getOrDefault(ID, own).equals(own))
+                || (!sandboxes.isEmpty()
+                        && sandboxes.stream()
+                                .noneMatch(each ->
+                                        each.labels().containsKey(ID) || Files.isDirectory(files.of(each.owner()))));
+    }
+
+    /** Returns the other data directory that owns sandboxes, if it still exists. */
+    static Optional<Path> otherOwner(Path directory, List<SandboxItem> sandboxes) {
+        String own = id(directory);
+        return sandboxes.stream()
+                .map(SandboxItem::labels)
+                .filter(labels -> !labels.getOrDefault(ID, own).equals(own))
+                .flatMap(labels -> Stream.ofNullable(labels.get(DIRECTORY))
+                        .map(Path::of)
+                        .filter(other -> id(other).equals(labels.get(ID))))
+                .findFirst()
+                .map(Path::getParent);
+    }
+
+    private static String id(Path directory) {
+        return HostInfo.text(directory.resolve("id").toString());
+    }
+}

@@ -1,0 +1,127 @@
+package io.davit.cri;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.model.text.YamlTabs;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Toleration;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Maintains a mirror pod for each manifest in a directory. The agent runs mirror pods like any other pod.
+ *
+ * @see <a href="https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/">Static pods</a>
+ */
+final class StaticPods {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StaticPods.class);
+    private static final String MIRROR = "kubernetes.io/config.mirror";
+    private static final String FILE = "davit.io/static-pod-file";
+
+    private final Cluster cluster;
+    private final Path directory;
+
+    /** The last error for each file, so that it is logged only once. */
+    private final Map<String, String> complaints = new HashMap<>();
+
+    StaticPods(Cluster cluster, Path directory) {
+        this.cluster = cluster;
+        this.directory = directory;
+    }
+
+    /** Syncs the mirror pods with the manifests. An unreadable file leaves its pod unchanged. */
+    void sync(Node node, List<Pod> here) throws IOException {
+        Map<String, Pod> mirrors = new HashMap<>();
+        here.stream()
+                .filter(pod -> annotation(pod, FILE) != null && annotation(pod, MIRROR) != null)
+                .forEach(pod -> mirrors.put(annotation(pod, FILE), pod));
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "[!.]*.{yaml,yml,json}")) {
+            for (Path file : files) {
+                String name = file.getFileName().toString();
+                try {
+                    sync(mirrors.remove(name), read(file, node));
+                    complaints.remove(name);
+                } catch (IOException | RuntimeException e) {
+                    String complaint = String.valueOf(e.getMessage());
+                    if (!complaint.equals(complaints.put(name, complaint))) {
+                        LOG.warn("The static pod {} cannot be used: {}", file, complaint);
+                    }
+                }
+            }
+        }
+        mirrors.values().forEach(this::delete);
+    }
+
+    private void sync(@Nullable Pod present, Pod wanted) {
+        if (present == null) {
+            cluster.api()
+                    .send(
+                            "POST",
+                            Kind.of(Pod.class).path(wanted.getMetadata().getNamespace()) + "?fieldManager=kubelet",
+                            "application/json",
+                            wanted);
+        } else if (!Objects.equals(annotation(present, MIRROR), annotation(wanted, MIRROR))) {
+            delete(present);
+        }
+    }
+
+    private void delete(Pod mirror) {
+        if (mirror.getMetadata().getDeletionTimestamp() == null) {
+            cluster.api().delete(mirror);
+        }
+    }
+
+    private Pod read(Path file, Node node) throws IOException {
+        String text = Files.readString(file).replace("\uFEFF", "").replace("\r\n", "\n");
+        Object parsed = cluster.client().getKubernetesSerialization().unmarshal(YamlTabs.toSpaces(text));
+        if (!(parsed instanceof Pod pod)
+                || pod.getMetadata() == null
+                || pod.getMetadata().getName() == null
+                || pod.getSpec() == null) {
+            throw new IOException("it must contain one Pod with a name and a spec");
+        }
+        String name = node.getMetadata().getName();
+        String hash = UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString().replace("-", "");
+        return new PodBuilder(pod)
+                .editMetadata()
+                .withName(pod.getMetadata().getName() + "-" + name)
+                .withNamespace(Objects.requireNonNullElse(pod.getMetadata().getNamespace(), "default"))
+                .addToAnnotations(Map.of(
+                        MIRROR,
+                        hash,
+                        "kubernetes.io/config.hash",
+                        hash,
+                        "kubernetes.io/config.source",
+                        "file",
+                        FILE,
+                        file.getFileName().toString()))
+                .withOwnerReferences(new OwnerReference(
+                        "v1", null, true, "Node", name, node.getMetadata().getUid()))
+                .endMetadata()
+                .editSpec()
+                .withNodeName(name)
+                .addToTolerations(new Toleration("NoExecute", null, "Exists", null, null))
+                .endSpec()
+                .build();
+    }
+
+    private static @Nullable String annotation(Pod pod, String name) {
+        return pod.getMetadata().getAnnotations().get(name);
+    }
+}

@@ -1,0 +1,410 @@
+package io.davit.cri.api;
+
+import com.google.protobuf.Message;
+import io.davit.cri.api.CriProto.AttachRequest;
+import io.davit.cri.api.CriProto.AuthConfig;
+import io.davit.cri.api.CriProto.ContainerConfig;
+import io.davit.cri.api.CriProto.ContainerStatusResponse;
+import io.davit.cri.api.CriProto.CreateContainerRequest;
+import io.davit.cri.api.CriProto.Empty;
+import io.davit.cri.api.CriProto.ExecRequest;
+import io.davit.cri.api.CriProto.ExecSyncRequest;
+import io.davit.cri.api.CriProto.ExecSyncResponse;
+import io.davit.cri.api.CriProto.Id;
+import io.davit.cri.api.CriProto.ImageFsInfoResponse;
+import io.davit.cri.api.CriProto.ImageRequest;
+import io.davit.cri.api.CriProto.ImageSpec;
+import io.davit.cri.api.CriProto.ImageStatusResponse;
+import io.davit.cri.api.CriProto.LinuxContainerResources;
+import io.davit.cri.api.CriProto.ListContainerStatsRequest;
+import io.davit.cri.api.CriProto.ListContainerStatsResponse;
+import io.davit.cri.api.CriProto.ListContainersRequest;
+import io.davit.cri.api.CriProto.ListContainersResponse;
+import io.davit.cri.api.CriProto.ListImagesResponse;
+import io.davit.cri.api.CriProto.ListPodSandboxRequest;
+import io.davit.cri.api.CriProto.ListPodSandboxResponse;
+import io.davit.cri.api.CriProto.PodSandboxConfig;
+import io.davit.cri.api.CriProto.PodSandboxStatusResponse;
+import io.davit.cri.api.CriProto.RunPodSandboxRequest;
+import io.davit.cri.api.CriProto.StatusRequest;
+import io.davit.cri.api.CriProto.StatusResponse;
+import io.davit.cri.api.CriProto.StopContainerRequest;
+import io.davit.cri.api.CriProto.StreamingResponse;
+import io.davit.cri.api.CriProto.UpdateContainerResourcesRequest;
+import io.davit.cri.api.CriProto.VersionResponse;
+import io.davit.operator.cache.Key;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client for a CRI runtime. It lists only the sandboxes and containers that carry the agent's label.
+ *
+ * @see <a href="https://github.com/kubernetes/cri-api/blob/master/pkg/apis/runtime/v1/api.proto">The protocol</a>
+ */
+public final class CriClient implements AutoCloseable {
+
+    private static final String RUNTIME = "runtime.v1.RuntimeService/";
+    private static final Empty EMPTY = Empty.getDefaultInstance();
+    private static final int SANDBOX_READY = 0;
+    private static final String MANAGED = "davit.io/managed";
+    private static final String UID = "io.kubernetes.pod.uid";
+    private static final String NAME = "io.kubernetes.pod.name";
+    private static final String NAMESPACE = "io.kubernetes.pod.namespace";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration PULL_TIMEOUT = Duration.ofHours(1);
+
+    private final GrpcConnection grpc;
+
+    /** Creates a client that connects on the first call. */
+    public CriClient(Path socket) {
+        this.grpc = new GrpcConnection(UnixDomainSocketAddress.of(socket));
+    }
+
+    /** The states of a container, in the protocol's order. */
+    public enum Phase {
+        CREATED,
+        RUNNING,
+        EXITED,
+        UNKNOWN
+    }
+
+    /** The pod that a sandbox or a container belongs to. */
+    public record Owner(Key pod, String uid) {
+
+        public static Owner of(Pod pod) {
+            return new Owner(Key.of(pod), pod.getMetadata().getUid());
+        }
+
+        private static Owner of(Map<String, String> labels) {
+            return new Owner(
+                    new Key(labels.get(NAMESPACE), labels.getOrDefault(NAME, "")), labels.getOrDefault(UID, ""));
+        }
+
+        /** Returns the name of the pod's directories, as the kubelet names them in {@code /var/log/pods}. */
+        public String directoryName() {
+            return pod.namespace() + "_" + pod.name() + "_" + uid;
+        }
+
+        /** Returns the labels by which the agent and {@code crictl} find the pod. */
+        public Map<String, String> labels() {
+            return Map.of(MANAGED, "true", UID, uid, NAME, pod.name(), NAMESPACE, String.valueOf(pod.namespace()));
+        }
+    }
+
+    public record SandboxItem(String id, Owner owner, int attempt, boolean ready, Map<String, String> labels) {}
+
+    public record ContainerItem(
+            String id, Owner owner, String sandbox, String name, int attempt, Phase phase, String imageId) {}
+
+    /**
+     * @param started the epoch if the container never started
+     */
+    public record ContainerDetails(
+            Phase phase,
+            Instant created,
+            Instant started,
+            Instant finished,
+            int exitCode,
+            String reason,
+            String message,
+            String imageId,
+            int attempt,
+            Map<String, String> annotations,
+            Path log) {}
+
+    /**
+     * @param uid the image's numeric user, if any; otherwise {@code userName} may specify one
+     */
+    public record Image(String id, List<String> names, long size, Optional<Long> uid, String userName) {}
+
+    public record ContainerStats(String id, Instant at, long cpuNanos, long workingSetBytes) {}
+
+    public record Executed(int exitCode, String output) {}
+
+    /** Returns the runtime version, such as {@code containerd://2.1.0}. */
+    public String version() {
+        var version = runtime("Version", Empty.newBuilder(), VersionResponse.getDefaultInstance());
+        return version.getRuntimeName() + "://" + version.getRuntimeVersion();
+    }
+
+    /** Returns why the runtime or its network is not ready; empty if both are. */
+    public Optional<String> problem() {
+        return status(false).getStatus().getConditionsList().stream()
+                .filter(condition -> !condition.getStatus()
+                        && Set.of("RuntimeReady", "NetworkReady").contains(condition.getType()))
+                .map(condition -> "container runtime not ready: %s=false reason:%s message:%s"
+                        .formatted(condition.getType(), condition.getReason(), condition.getMessage()))
+                .findFirst();
+    }
+
+    /** Returns containerd's configuration as JSON. Other runtimes report less or nothing. */
+    public String configuration() {
+        return status(true).getInfoOrDefault("config", "{}");
+    }
+
+    private StatusResponse status(boolean verbose) {
+        return runtime("Status", StatusRequest.newBuilder().setVerbose(verbose), StatusResponse.getDefaultInstance());
+    }
+
+    public String runSandbox(PodSandboxConfig config, String handler) {
+        var request = RunPodSandboxRequest.newBuilder().setConfig(config).setRuntimeHandler(handler);
+        return runtime("RunPodSandbox", request, Id.getDefaultInstance()).getId();
+    }
+
+    /** Returns a sandbox's IP address; empty if it uses the host network or is stopped. */
+    public String address(String sandbox) {
+        var response = runtime("PodSandboxStatus", id(sandbox), PodSandboxStatusResponse.getDefaultInstance());
+        return response.getStatus().getNetwork().getIp();
+    }
+
+    /** Stops a sandbox: kills its containers and releases its IP address. */
+    public void stopSandbox(String id) {
+        ifPresent("StopPodSandbox", id(id), EMPTY, TIMEOUT);
+    }
+
+    /** Removes a sandbox and its containers. */
+    public void removeSandbox(String id) {
+        ifPresent("RemovePodSandbox", id(id), EMPTY, TIMEOUT);
+    }
+
+    /**
+     * @param uid a pod's UID; empty for all pods
+     */
+    public List<SandboxItem> sandboxes(String uid) {
+        var request = ListPodSandboxRequest.newBuilder();
+        request.getFilterBuilder().putAllLabelSelector(selector(uid));
+        return runtime("ListPodSandbox", request, ListPodSandboxResponse.getDefaultInstance()).getItemsList().stream()
+                .map(item -> new SandboxItem(
+                        item.getId(),
+                        Owner.of(item.getLabelsMap()),
+                        item.getMetadata().getAttempt(),
+                        item.getState() == SANDBOX_READY,
+                        item.getLabelsMap()))
+                .sorted(Comparator.comparingInt(SandboxItem::attempt))
+                .toList();
+    }
+
+    /**
+     * @param uid a pod's UID; empty for all pods
+     */
+    public List<ContainerItem> containers(String uid) {
+        var request = ListContainersRequest.newBuilder();
+        request.getFilterBuilder().putAllLabelSelector(selector(uid));
+        return runtime("ListContainers", request, ListContainersResponse.getDefaultInstance())
+                .getContainersList()
+                .stream()
+                .map(item -> new ContainerItem(
+                        item.getId(),
+                        Owner.of(item.getLabelsMap()),
+                        item.getPodSandboxId(),
+                        item.getMetadata().getName(),
+                        item.getMetadata().getAttempt(),
+                        phase(item.getState()),
+                        item.getImageRef()))
+                .sorted(Comparator.comparingInt(ContainerItem::attempt))
+                .toList();
+    }
+
+    public String createContainer(String sandbox, ContainerConfig config, PodSandboxConfig sandboxConfig) {
+        var request = CreateContainerRequest.newBuilder()
+                .setPodSandboxId(sandbox)
+                .setConfig(config)
+                .setSandboxConfig(sandboxConfig);
+        return runtime("CreateContainer", request, Id.getDefaultInstance()).getId();
+    }
+
+    public void startContainer(String id) {
+        runtime("StartContainer", id(id), EMPTY);
+    }
+
+    /** Sends the stop signal, then SIGKILL after the grace period, and returns once the container has exited. */
+    public void stopContainer(String id, long graceSeconds) {
+        var request = StopContainerRequest.newBuilder().setContainerId(id).setTimeout(graceSeconds);
+        ifPresent("StopContainer", request, EMPTY, TIMEOUT.plusSeconds(graceSeconds));
+    }
+
+    public void removeContainer(String id) {
+        ifPresent("RemoveContainer", id(id), EMPTY, TIMEOUT);
+    }
+
+    public Optional<ContainerDetails> container(String id) {
+        return ifPresent("ContainerStatus", id(id), ContainerStatusResponse.getDefaultInstance(), TIMEOUT)
+                .map(ContainerStatusResponse::getStatus)
+                .map(status -> new ContainerDetails(
+                        phase(status.getState()),
+                        Instant.EPOCH.plusNanos(status.getCreatedAt()),
+                        Instant.EPOCH.plusNanos(status.getStartedAt()),
+                        Instant.EPOCH.plusNanos(status.getFinishedAt()),
+                        status.getExitCode(),
+                        status.getReason(),
+                        status.getMessage(),
+                        status.getImageRef(),
+                        status.getMetadata().getAttempt(),
+                        status.getAnnotationsMap(),
+                        Path.of(status.getLogPath())));
+    }
+
+    public void reopenLog(String id) {
+        runtime("ReopenContainerLog", id(id), EMPTY);
+    }
+
+    public void updateResources(String id, LinuxContainerResources.Builder resources) {
+        runtime(
+                "UpdateContainerResources",
+                UpdateContainerResourcesRequest.newBuilder().setContainerId(id).setLinux(resources),
+                EMPTY);
+    }
+
+    /** Returns the bytes in each container's writable layer, by ID. containerd measures them every ten seconds. */
+    public Map<String, Long> writableLayers() {
+        return listStats()
+                .collect(Collectors.toMap(
+                        stats -> stats.getAttributes().getId(),
+                        stats -> stats.getWritableLayer().getUsedBytes().getValue()));
+    }
+
+    private Stream<CriProto.ContainerStats> listStats() {
+        var request = ListContainerStatsRequest.newBuilder();
+        request.getFilterBuilder().putAllLabelSelector(selector(""));
+        return runtime("ListContainerStats", request, ListContainerStatsResponse.getDefaultInstance())
+                .getStatsList()
+                .stream();
+    }
+
+    public List<ContainerStats> stats() {
+        return listStats()
+                .filter(CriProto.ContainerStats::hasCpu)
+                .map(stats -> new ContainerStats(
+                        stats.getAttributes().getId(),
+                        Instant.EPOCH.plusNanos(stats.getCpu().getTimestamp()),
+                        stats.getCpu().getUsageCoreNanoSeconds().getValue(),
+                        stats.getMemory().getWorkingSetBytes().getValue()))
+                .toList();
+    }
+
+    /** Runs a command in a container until it exits or times out. */
+    public Executed execSync(String id, List<String> command, Duration timeout) {
+        var request = ExecSyncRequest.newBuilder()
+                .setContainerId(id)
+                .addAllCmd(command)
+                .setTimeout(Math.max(1, timeout.toSeconds()));
+        var response =
+                grpc.call(RUNTIME + "ExecSync", request, ExecSyncResponse.getDefaultInstance(), TIMEOUT.plus(timeout));
+        return new Executed(
+                response.getExitCode(),
+                response.getStdout().toStringUtf8() + response.getStderr().toStringUtf8());
+    }
+
+    /** Returns the single-use streaming URL of a new process. A TTY has no separate stderr. */
+    URI exec(String id, List<String> command, boolean stdin, boolean tty) {
+        var request = ExecRequest.newBuilder().setContainerId(id).addAllCmd(command);
+        return url("Exec", request.setTty(tty).setStdin(stdin).setStdout(true).setStderr(!tty));
+    }
+
+    URI attach(String id, boolean stdin, boolean tty) {
+        var request = AttachRequest.newBuilder().setContainerId(id);
+        return url("Attach", request.setTty(tty).setStdin(stdin).setStdout(true).setStderr(!tty));
+    }
+
+    URI portForward(String sandbox) {
+        return url("PortForward", id(sandbox));
+    }
+
+    public Optional<Image> image(String name) {
+        var response = images("ImageStatus", imageRequest(name), ImageStatusResponse.getDefaultInstance(), TIMEOUT);
+        return response.hasImage() ? Optional.of(image(response.getImage())) : Optional.empty();
+    }
+
+    public List<Image> images() {
+        var response = images("ListImages", Empty.newBuilder(), ListImagesResponse.getDefaultInstance(), TIMEOUT);
+        return response.getImagesList().stream().map(CriClient::image).toList();
+    }
+
+    /** @param auth an {@code AuthConfig} */
+    public void pull(String name, @Nullable AuthConfig auth) {
+        images(
+                "PullImage",
+                auth == null ? imageRequest(name) : imageRequest(name).setAuth(auth),
+                EMPTY,
+                PULL_TIMEOUT);
+    }
+
+    public void removeImage(String id) {
+        images("RemoveImage", imageRequest(id), EMPTY, TIMEOUT);
+    }
+
+    /** Returns a directory on the image file system. */
+    public Path imageDirectory() {
+        var all = images("ImageFsInfo", Empty.newBuilder(), ImageFsInfoResponse.getDefaultInstance(), TIMEOUT)
+                .getImageFilesystemsList();
+        return Path.of(all.isEmpty() ? "" : all.getLast().getFsId().getMountpoint());
+    }
+
+    @Override
+    public void close() {
+        grpc.close();
+    }
+
+    private static Image image(CriProto.Image image) {
+        return new Image(
+                image.getId(),
+                Stream.concat(image.getRepoDigestsList().stream(), image.getRepoTagsList().stream())
+                        .toList(),
+                image.getSize(),
+                image.hasUid() ? Optional.of(image.getUid().getValue()) : Optional.empty(),
+                image.getUsername());
+    }
+
+    private static Phase phase(long number) {
+        return Phase.values()[Math.clamp(number, 0, Phase.values().length - 1)];
+    }
+
+    private static Map<String, String> selector(String uid) {
+        return uid.isEmpty() ? Map.of(MANAGED, "true") : Map.of(MANAGED, "true", UID, uid);
+    }
+
+    private static Id.Builder id(String id) {
+        return Id.newBuilder().setId(id);
+    }
+
+    private static ImageRequest.Builder imageRequest(String image) {
+        return ImageRequest.newBuilder().setImage(ImageSpec.newBuilder().setImage(image));
+    }
+
+    private URI url(String method, Message.Builder request) {
+        return URI.create(
+                runtime(method, request, StreamingResponse.getDefaultInstance()).getUrl());
+    }
+
+    private <R extends Message> Optional<R> ifPresent(
+            String method, Message.Builder request, R responseType, Duration timeout) {
+        try {
+            return Optional.of(grpc.call(RUNTIME + method, request, responseType, timeout));
+        } catch (CriException e) {
+            if (e.isNotFound()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private <R extends Message> R runtime(String method, Message.Builder request, R responseType) {
+        return grpc.call(RUNTIME + method, request, responseType, TIMEOUT);
+    }
+
+    private <R extends Message> R images(String method, Message.Builder request, R responseType, Duration timeout) {
+        return grpc.call("runtime.v1.ImageService/" + method, request, responseType, timeout);
+    }
+}

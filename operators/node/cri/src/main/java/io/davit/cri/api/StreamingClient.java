@@ -1,0 +1,130 @@
+package io.davit.cri.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.kubelet.access.ExecStreams;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Connects a client's streams to a process or a port, through the runtime's streaming server. */
+public final class StreamingClient {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration RESIZE_INTERVAL = Duration.ofMillis(100);
+    private static final String TYPE = "streamtype";
+
+    private final CriClient cri;
+
+    public StreamingClient(CriClient cri) {
+        this.cri = cri;
+    }
+
+    /** Runs a command and returns its exit code. */
+    public int exec(String container, List<String> command, ExecStreams streams) throws IOException {
+        return join(cri.exec(container, command, streams.input(), streams.terminal()), streams, streams.input());
+    }
+
+    /**
+     * @param stdin whether the container's stdin is open
+     */
+    public void attach(String container, ExecStreams streams, boolean stdin) throws IOException {
+        boolean input = stdin && streams.input();
+        join(cri.attach(container, input, streams.terminal()), streams, input);
+    }
+
+    public void forward(String sandbox, int port, InputStream in, OutputStream out) throws IOException {
+        ByteArrayOutputStream error = new ByteArrayOutputStream();
+        try (SpdyClient client = SpdyClient.connect(cri.portForward(sandbox), "portforward.k8s.io")) {
+            client.open(Map.of(TYPE, "error", "port", Integer.toString(port), "requestid", "0"), error)
+                    .close();
+            OutputStream data =
+                    client.open(Map.of(TYPE, "data", "port", Integer.toString(port), "requestid", "0"), out);
+            receive(client, List.of(() -> copy(in, data)));
+        }
+        if (error.size() > 0) {
+            String message = error.toString(UTF_8);
+            throw new ConnectException(message.replaceFirst("^error forwarding port [^:]*: ", ""));
+        }
+    }
+
+    private static int join(URI url, ExecStreams streams, boolean input) throws IOException {
+        ByteArrayOutputStream outcome = new ByteArrayOutputStream();
+        try (SpdyClient client = SpdyClient.connect(url, "v4.channel.k8s.io")) {
+            List<Runnable> senders = new ArrayList<>();
+            client.open(Map.of(TYPE, "error"), outcome);
+            if (input) {
+                OutputStream stdin = client.open(Map.of(TYPE, "stdin"), null);
+                senders.add(() -> copy(streams.in(), stdin));
+            }
+            client.open(Map.of(TYPE, "stdout"), streams.out());
+            if (streams.terminal()) {
+                OutputStream sizes = client.open(Map.of(TYPE, "resize"), null);
+                senders.add(() -> resize(streams.size(), sizes));
+            } else {
+                client.open(Map.of(TYPE, "stderr"), streams.err());
+            }
+            receive(client, senders);
+        }
+        return exitCode(outcome.toByteArray());
+    }
+
+    private static void receive(SpdyClient client, List<Runnable> senders) throws IOException {
+        List<Thread> threads = senders.stream()
+                .map(Thread.ofVirtual().name("stream-input")::start)
+                .toList();
+        try {
+            client.receiveUntilEnd();
+        } finally {
+            threads.forEach(Thread::interrupt);
+        }
+    }
+
+    private static int exitCode(byte[] outcome) throws IOException {
+        if (outcome.length == 0) {
+            throw new IOException("the container runtime closed the connection");
+        }
+        JsonNode status = JSON.readTree(outcome);
+        if (status.path("reason").asText().equals("NonZeroExitCode")) {
+            return status.at("/details/causes/0/message").asInt(1);
+        }
+        if (!status.path("status").asText().equals("Success")) {
+            throw new IOException(status.path("message").asText().replaceFirst("^Internal error occurred: ", ""));
+        }
+        return 0;
+    }
+
+    private static void copy(InputStream from, OutputStream to) {
+        try (to) {
+            from.transferTo(to);
+        } catch (IOException e) {
+            // One side has disconnected, which the receiving thread also detects.
+        }
+    }
+
+    private static void resize(Supplier<ExecStreams.Size> size, OutputStream to) {
+        try {
+            for (ExecStreams.Size sent = null; ; Thread.sleep(RESIZE_INTERVAL)) {
+                ExecStreams.Size now = size.get();
+                if (!now.equals(sent)) {
+                    to.write("{\"Width\":%d,\"Height\":%d}\n"
+                            .formatted(now.width(), now.height())
+                            .getBytes(UTF_8));
+                    sent = now;
+                }
+            }
+        } catch (IOException | InterruptedException e) {
+            // The process has exited.
+        }
+    }
+}

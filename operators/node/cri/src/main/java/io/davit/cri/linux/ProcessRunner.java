@@ -1,0 +1,101 @@
+package io.davit.cri.linux;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Runs external programs, never through a shell. */
+public final class ProcessRunner {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    private ProcessRunner() {}
+
+    /** Finds a program on the PATH or in the sbin directories, which sudo and cron may omit. */
+    public static Optional<Path> find(String name) {
+        String path = Objects.requireNonNullElse(System.getenv("PATH"), "") + ":/usr/local/sbin:/usr/sbin:/sbin";
+        return Stream.of(path.split(":"))
+                .filter(directory -> !directory.isEmpty())
+                .map(directory -> Path.of(directory, name))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    /**
+     * Runs a program and returns its output.
+     *
+     * @throws NodeException with the output if the program fails
+     */
+    public static String run(String... command) {
+        return run(InputStream.nullInputStream(), List.of(command));
+    }
+
+    /** Runs a program with a string as standard input. */
+    public static String feed(String input, String... command) {
+        return run(new ByteArrayInputStream(input.getBytes(UTF_8)), List.of(command));
+    }
+
+    /** Runs a program with a stream as standard input. */
+    public static String run(InputStream input, List<String> command) {
+        Process process = start(command, true);
+        try {
+            Thread.ofVirtual().start(() -> copy(input, process));
+            var _ = process.onExit()
+                    .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .exceptionally(late -> process.destroyForcibly());
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            if (process.waitFor() != 0) {
+                throw new NodeException(command.getFirst() + " failed: " + output.strip());
+            }
+            return output;
+        } catch (IOException e) {
+            throw NodeException.of("cannot read from " + command.getFirst(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new NodeException(command.getFirst() + " was interrupted", e);
+        }
+    }
+
+    /** Starts a program and returns its standard output as a stream. */
+    public static InputStream outputOf(String... command) {
+        return start(List.of(command), false).getInputStream();
+    }
+
+    private static Process start(List<String> command, boolean withErrors) {
+        List<String> resolved = new ArrayList<>(command);
+        String name = command.getFirst();
+        resolved.set(
+                0,
+                find(name)
+                        .orElseThrow(() -> new NodeException("the program " + name + " is not installed"))
+                        .toString());
+        try {
+            return new ProcessBuilder(resolved)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .redirectErrorStream(withErrors)
+                    .start();
+        } catch (IOException e) {
+            throw NodeException.of("cannot run " + name, e);
+        }
+    }
+
+    private static void copy(InputStream input, Process process) {
+        try (OutputStream to = process.getOutputStream()) {
+            input.transferTo(to);
+        } catch (IOException e) {
+            // The program has exited or gets truncated input; its exit code reports that.
+        }
+    }
+}

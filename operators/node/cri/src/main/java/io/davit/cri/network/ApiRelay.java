@@ -1,0 +1,77 @@
+package io.davit.cri.network;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Relays TCP connections from pods to an API server that listens only on loopback. TLS is passed through. */
+final class ApiRelay implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ApiRelay.class);
+    private static final int CONNECTIONS = 2_000;
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private final ServerSocket listening;
+    private final URI server;
+    private final Semaphore free = new Semaphore(CONNECTIONS);
+
+    ApiRelay(String address, URI server) throws IOException {
+        this.listening = new ServerSocket(0, CONNECTIONS, InetAddress.ofLiteral(address));
+        this.server = server;
+        Thread.ofVirtual().name("api-relay").start(this::accept);
+    }
+
+    int port() {
+        return listening.getLocalPort();
+    }
+
+    private void accept() {
+        while (!listening.isClosed()) {
+            try {
+                Socket client = listening.accept();
+                if (free.tryAcquire()) {
+                    Thread.ofVirtual().name("api-relay").start(() -> relay(client));
+                } else {
+                    client.close();
+                }
+            } catch (IOException e) {
+                LOG.debug("A connection was not accepted: {}", e.toString());
+                LockSupport.parkNanos(PAUSE.toNanos()); // file descriptors may be exhausted
+            }
+        }
+    }
+
+    private void relay(Socket client) {
+        try (client;
+                Socket upstream = new Socket(server.getHost(), server.getPort())) {
+            client.setKeepAlive(true);
+            Thread.ofVirtual().name("api-relay").start(() -> copy(client, upstream));
+            copy(upstream, client);
+        } catch (IOException e) {
+            LOG.debug("The API server was not reached: {}", e.toString());
+        } finally {
+            free.release();
+        }
+    }
+
+    private static void copy(Socket from, Socket to) {
+        try (to) {
+            to.setTcpNoDelay(true);
+            from.getInputStream().transferTo(to.getOutputStream());
+        } catch (IOException e) {
+            LOG.trace("A connection has ended", e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listening.close();
+    }
+}

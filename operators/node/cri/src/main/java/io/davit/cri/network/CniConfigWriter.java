@@ -1,0 +1,65 @@
+package io.davit.cri.network;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.cri.api.CriClient;
+import io.davit.cri.linux.HostInfo;
+import io.davit.cri.linux.NodeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Writes the CNI configuration for pods: a routed veth pair each, so that every packet passes the node's rules. */
+final class CniConfigWriter {
+
+    private static final String NAME = "10-davit.conflist";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Container engines keep the networks of their own containers in the same directory. */
+    private static final List<String> ENGINES = List.of("podman", "nerdctl", "\"crio\"");
+
+    private final Path directory;
+
+    /** Locates the file in the runtime's CNI configuration directory. */
+    CniConfigWriter(CriClient cri) {
+        try {
+            String named = JSON.readTree(cri.configuration()).at("/cni/confDir").asText();
+            this.directory = Path.of(named.isEmpty() ? "/etc/cni/net.d" : named);
+        } catch (IOException e) {
+            throw NodeException.of("cannot read the runtime's configuration", e);
+        }
+    }
+
+    /** Writes the file, unless another pod network is configured. The runtime uses the first file by name. */
+    void write(String podRange, int mtu, Path leases) {
+        ObjectNode config = JSON.createObjectNode().put("cniVersion", "0.4.0").put("name", "davit");
+        ArrayNode plugins = config.putArray("plugins");
+        ObjectNode ipam = plugins.addObject().put("type", "ptp").put("mtu", mtu).putObject("ipam");
+        ipam.put("type", "host-local").put("dataDir", leases.toString());
+        ipam.putArray("ranges").addArray().addObject().put("subnet", podRange);
+        ipam.putArray("routes").addObject().put("dst", "0.0.0.0/0");
+        plugins.addObject().put("type", "portmap").putObject("capabilities").put("portMappings", true);
+        Path file = directory.resolve(NAME);
+        try (Stream<Path> present = Files.list(Files.createDirectories(directory))) {
+            boolean other = present.anyMatch(each -> !each.equals(file)
+                    && each.toString().matches(".*\\.(conf|conflist|json)")
+                    && ENGINES.stream().noneMatch(HostInfo.text(each.toString())::contains));
+            if (!other && !HostInfo.text(file.toString()).equals(config.toPrettyString())) {
+                Files.move(
+                        Files.writeString(directory.resolve(".davit.tmp"), config.toPrettyString()),
+                        file,
+                        StandardCopyOption.ATOMIC_MOVE);
+            }
+        } catch (IOException e) {
+            throw NodeException.of("cannot write the CNI configuration", e);
+        }
+    }
+
+    void remove() throws IOException {
+        Files.deleteIfExists(directory.resolve(NAME));
+    }
+}

@@ -1,0 +1,126 @@
+package io.davit.cri.network;
+
+import io.davit.cri.linux.HostInfo;
+import io.davit.cri.linux.NodeException;
+import io.davit.cri.linux.ProcessRunner;
+import io.davit.network.service.Frontend;
+import io.davit.network.service.PortRules;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the conntrack entries of UDP flows that no longer lead to an endpoint of their Service, as kube-proxy does.
+ * Each datagram renews its entry, so a client that keeps its socket would never reach another endpoint.
+ */
+final class ConntrackCleaner {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConntrackCleaner.class);
+    private static final Pattern ENTRY =
+            Pattern.compile("dst=(\\S+) sport=\\d+ dport=(\\d+) .*?src=(\\S+) dst=\\S+ sport=(\\d+)");
+
+    /** Stands for every address of the node in the target of a node port. */
+    static final String NODE = "";
+
+    record Target(String address, int port) {}
+
+    /** @param endpoint the destination after NAT */
+    record Flow(Target service, Target endpoint) {}
+
+    private Map<Target, Set<Target>> cleaned = Map.of();
+    private boolean failing;
+
+    /** Must be called after the rules for these ports are applied. A failure is retried by the next call. */
+    void clean(List<PortRules> ports) {
+        Map<Target, Set<Target>> current = endpoints(ports);
+        if (current.equals(cleaned)) {
+            return;
+        }
+        Map<Target, Set<Target>> all = new HashMap<>(current);
+        cleaned.keySet().forEach(removed -> all.putIfAbsent(removed, Set.of()));
+        try {
+            String table = ProcessRunner.run("conntrack", "-L", "-f", "ipv4", "-p", "udp");
+            stale(table, all, address -> HostInfo.interfaceOf(address).isPresent())
+                    .forEach(ConntrackCleaner::delete);
+            cleaned = current;
+            failing = false;
+        } catch (NodeException e) {
+            if (!failing) {
+                LOG.warn("UDP clients may keep sending to removed endpoints: {}", e.getMessage());
+            }
+            failing = true;
+        }
+    }
+
+    /**
+     * Makes the next call check the table even if no Service has changed, for flows that began while the rules were
+     * lost.
+     */
+    void recheck() {
+        cleaned = cleaned.keySet().stream().collect(Collectors.toMap(service -> service, any -> Set.of()));
+    }
+
+    /** @param table the output of {@code conntrack -L} */
+    static List<Flow> stale(String table, Map<Target, Set<Target>> endpoints, Predicate<String> isLocal) {
+        return ENTRY.matcher(table)
+                .results()
+                .map(entry -> new Flow(
+                        new Target(entry.group(1), Integer.parseInt(entry.group(2))),
+                        new Target(entry.group(3), Integer.parseInt(entry.group(4)))))
+                .distinct()
+                .filter(flow -> {
+                    Set<Target> valid = endpoints.get(flow.service());
+                    Target nodePort = new Target(NODE, flow.service().port());
+                    if (valid == null
+                            && endpoints.containsKey(nodePort)
+                            && isLocal.test(flow.service().address())) {
+                        valid = endpoints.get(nodePort);
+                    }
+                    return valid != null && !valid.contains(flow.endpoint());
+                })
+                .toList();
+    }
+
+    private static Map<Target, Set<Target>> endpoints(List<PortRules> ports) {
+        Map<Target, Set<Target>> all = new HashMap<>();
+        for (PortRules port : ports) {
+            Frontend frontend = port.frontend();
+            if (frontend.protocol().equals("UDP") && !frontend.six()) {
+                Set<Target> endpoints = Stream.concat(port.usable().cluster().stream(), port.usable().local().stream())
+                        .map(each -> new Target(each.address(), each.port()))
+                        .collect(Collectors.toSet());
+                frontend.addresses()
+                        .forEach(address ->
+                                all.put(new Target(address, frontend.port().getPort()), endpoints));
+                if (frontend.nodePort() > 0) {
+                    all.put(new Target(NODE, frontend.nodePort()), endpoints);
+                }
+            }
+        }
+        return all;
+    }
+
+    private static void delete(Flow flow) {
+        try {
+            ProcessRunner.run(
+                    "conntrack",
+                    "-D",
+                    "--proto=udp",
+                    "--orig-dst=" + flow.service().address(),
+                    "--orig-port-dst=" + flow.service().port(),
+                    "--reply-src=" + flow.endpoint().address(),
+                    "--reply-port-src=" + flow.endpoint().port());
+        } catch (NodeException e) {
+            if (!String.valueOf(e.getMessage()).contains(" 0 flow entries")) { // otherwise they have expired
+                throw e;
+            }
+        }
+    }
+}

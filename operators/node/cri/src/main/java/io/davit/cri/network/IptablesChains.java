@@ -1,0 +1,162 @@
+package io.davit.cri.network;
+
+import io.davit.model.name.Cidr;
+import io.davit.network.policy.AllowedTraffic;
+import io.davit.network.policy.Direction;
+import io.davit.network.service.PortRules;
+import io.davit.network.service.RuleFormat;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The iptables equivalent of a {@link NftablesRuleset}. The Service chains are kube-proxy's, renamed to avoid
+ * collisions.
+ */
+final class IptablesChains {
+
+    static final String PREFIX = "DAVIT-";
+
+    /** By table, the built-in chains that jump to the prefixed chain of the same name. */
+    static final Map<String, Set<String>> HOOKS = new TreeMap<>(Map.of(
+            "raw", Set.of("PREROUTING"),
+            "nat", Set.of("PREROUTING", "OUTPUT", "POSTROUTING"),
+            "filter", Set.of("INPUT", "OUTPUT", "FORWARD")));
+
+    private static final String MARK = NftablesRuleset.MARK + "/" + NftablesRuleset.MARK;
+
+    private final Map<String, Map<String, List<String>>> tables = new TreeMap<>();
+    private final String pods;
+
+    private IptablesChains(PacketFilterState state) {
+        this.pods = String.join(",", state.podRanges());
+    }
+
+    /** Returns the rules by table and chain. */
+    static Map<String, Map<String, List<String>>> of(PacketFilterState state) {
+        IptablesChains chains = new IptablesChains(state);
+        state.ports().stream().filter(port -> !port.frontend().six()).forEach(chains::service);
+        chains.add("raw", "PREROUTING", "-i veth+ -s " + chains.pods + " -m rpfilter --invert -j DROP");
+        chains.nat();
+        chains.filter(state);
+        state.isolated()
+                .forEach((direction, pods) ->
+                        pods.forEach((address, allowed) -> chains.isolate(direction, address, allowed)));
+        return chains.tables;
+    }
+
+    private void service(PortRules port) {
+        String table = "";
+        for (String line : RuleFormat.IPTABLES.lines(port)) {
+            if (line.startsWith("*")) {
+                table = line.substring(1);
+            } else {
+                String[] words = line.replace("KUBE-", PREFIX).split(" ", 3);
+                add(table, words[1].substring(PREFIX.length()), adapted(words[2]));
+            }
+        }
+    }
+
+    /**
+     * Adapts a kube-proxy rule: kube-proxy assumes a single pod CIDR, and iptables cannot negate several. Rejects with
+     * a TCP reset, which unlike ICMP is not rate-limited.
+     */
+    private String adapted(String rule) {
+        String fromOthers = "! -s " + RuleFormat.PODS + " ";
+        if (rule.startsWith(fromOthers)) {
+            return rule.substring(fromOthers.length()) + "-OTHERS";
+        }
+        String ranged = rule.replace(RuleFormat.PODS, pods);
+        return rule.contains("-p tcp ") ? ranged.replace("icmp-port-unreachable", "tcp-reset") : ranged;
+    }
+
+    private void nat() {
+        add("nat", "PREROUTING", "-j DAVIT-SERVICES");
+        add("nat", "OUTPUT", "-j DAVIT-SERVICES");
+        add("nat", "SERVICES", "! -d 127.0.0.0/8 -m addrtype --dst-type LOCAL -j DAVIT-NODEPORTS");
+        add("nat", "NODEPORTS");
+        add("nat", "MARK-MASQ", "-j MARK --set-xmark " + MARK);
+        add("nat", "MARK-MASQ-OTHERS", "-s " + pods + " -j RETURN", "-j DAVIT-MARK-MASQ");
+        add("nat", "MASQUERADE", "-j MARK --set-xmark 0x0/" + NftablesRuleset.MARK, "-j MASQUERADE --random-fully");
+        add(
+                "nat",
+                "POSTROUTING",
+                "-m mark --mark " + MARK + " -j DAVIT-MASQUERADE",
+                "-d " + pods + " -j RETURN",
+                "-s " + pods + " -m addrtype ! --src-type LOCAL -j DAVIT-MASQUERADE");
+    }
+
+    private void filter(PacketFilterState state) {
+        String known = "-m conntrack --ctstate ESTABLISHED,RELATED -j RETURN";
+        String external = "! -d 127.0.0.0/8 -j DAVIT-EXTERNAL-SERVICES";
+        add("filter", "INPUT", known, "-d " + state.gateway() + " ! -i lo -j DAVIT-PODS-ONLY", external);
+        add("filter", "OUTPUT", known, external);
+        add("filter", "FORWARD", known, external);
+        for (String hook : List.of("INPUT", "OUTPUT", "FORWARD")) {
+            add("filter", hook, "-j DAVIT-PROXY-FIREWALL", "-j DAVIT-SERVICES");
+        }
+        state.otherPods().forEach(address -> add("filter", "PODS-ONLY", "-s " + address + " -j RETURN"));
+        add("filter", "PODS-ONLY", "-s " + pods + " -j RETURN", "-j DROP");
+        add("filter", "REJECT", "-p tcp -j REJECT --reject-with tcp-reset", "-j REJECT");
+        List.of("SERVICES", "EXTERNAL-SERVICES", "PROXY-FIREWALL").forEach(chain -> add("filter", chain));
+        state.clusterIps().forEach(address -> add("filter", "SERVICES", "-d " + address + " -j DAVIT-REJECT"));
+    }
+
+    /**
+     * Adds the policy chains of an isolated pod. An allowed packet returns. A packet in an {@code except} block
+     * continues in the next chain, which holds the remaining allowances.
+     */
+    private void isolate(Direction direction, String address, List<AllowedTraffic> allowed) {
+        boolean ingress = direction == Direction.INGRESS;
+        String peer = ingress ? "-s " : "-d ";
+        String name = (ingress ? "IN-" : "OUT-")
+                + Objects.requireNonNull(Cidr.lenient(address + "/32"))
+                        .network()
+                        .number()
+                        .toString(16) + "-";
+        int part = 0;
+        add("filter", "FORWARD", (ingress ? "-d " : "-s ") + address + " -j " + PREFIX + name + part);
+        add("filter", name + part, peer + address + " -j RETURN");
+        for (AllowedTraffic each : allowed) {
+            String peers = ipv4(each.peers());
+            String except = ipv4(each.except());
+            if (peers.isEmpty()) {
+                continue;
+            }
+            String allow = peer + peers + ports(each) + " -j RETURN";
+            if (except.isEmpty()) {
+                add("filter", name + part, allow);
+            } else {
+                String next = "-g " + PREFIX + name + (part + 1);
+                add("filter", name + part++, peer + except + " " + next, allow, next);
+            }
+        }
+        add("filter", name + part, "-j DROP");
+    }
+
+    private static String ports(AllowedTraffic allowedTraffic) {
+        String protocol = allowedTraffic.protocol().toLowerCase(Locale.ROOT);
+        return protocol.isEmpty()
+                ? ""
+                : " -p %s -m %s --dport %d:%d"
+                        .formatted(protocol, protocol, allowedTraffic.firstPort(), allowedTraffic.lastPort());
+    }
+
+    private static String ipv4(Collection<String> addresses) {
+        return addresses.stream().filter(each -> !each.contains(":")).sorted().collect(Collectors.joining(","));
+    }
+
+    /** Appends rules to a chain, whose name is given without the prefix. */
+    private void add(String table, String chain, String... rules) {
+        tables.computeIfAbsent(table, any -> new LinkedHashMap<>())
+                .computeIfAbsent(PREFIX + chain, any -> new ArrayList<>())
+                .addAll(List.of(rules));
+    }
+}

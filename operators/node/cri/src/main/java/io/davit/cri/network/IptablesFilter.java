@@ -1,0 +1,113 @@
+package io.davit.cri.network;
+
+import io.davit.cri.linux.ProcessRunner;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Programs {@link IptablesChains} into the kernel, with a jump to them at the head of each built-in chain. Each table
+ * is updated atomically.
+ */
+final class IptablesFilter implements PacketFilter {
+
+    static final String SAVE = "iptables-save";
+    static final String RESTORE = "iptables-restore";
+
+    private @Nullable Map<String, Map<String, List<String>>> applied;
+
+    static void remove() {
+        restore(Map.of());
+    }
+
+    @Override
+    public void apply(PacketFilterState state) {
+        Map<String, Map<String, List<String>>> wanted = IptablesChains.of(state);
+        if (!wanted.equals(applied)) {
+            applied = null;
+            restore(wanted);
+            applied = wanted;
+        }
+    }
+
+    @Override
+    public void forgetIfLost() {
+        Map<String, List<String>> present = byTable(ProcessRunner.run(SAVE));
+        IptablesChains.HOOKS.forEach((table, hooks) -> {
+            if (!hooks.stream()
+                    .allMatch(hook -> present.getOrDefault(table, List.of()).contains("-A " + jump(hook)))) {
+                applied = null;
+            }
+        });
+    }
+
+    private static void restore(Map<String, Map<String, List<String>>> wanted) {
+        String script = script(wanted, ProcessRunner.run(SAVE));
+        if (!script.isEmpty()) {
+            ProcessRunner.feed(script, RESTORE, "--noflush", "--wait");
+        }
+    }
+
+    /**
+     * Returns the input for {@code iptables-restore --noflush} that produces these chains.
+     *
+     * @param saved the current output of {@code iptables-save}
+     */
+    static String script(Map<String, Map<String, List<String>>> wanted, String saved) {
+        Map<String, List<String>> present = byTable(saved);
+        List<String> script = new ArrayList<>();
+        IptablesChains.HOOKS.forEach((table, hooks) -> {
+            List<String> lines =
+                    changes(hooks, wanted.getOrDefault(table, Map.of()), present.getOrDefault(table, List.of()));
+            if (!lines.isEmpty()) {
+                script.add("*" + table);
+                script.addAll(lines);
+                script.add("COMMIT\n");
+            }
+        });
+        return String.join("\n", script);
+    }
+
+    /**
+     * Returns the commands for one table. Declaring a chain creates or flushes it, and only an empty chain can be
+     * deleted.
+     */
+    private static List<String> changes(Set<String> hooks, Map<String, List<String>> wanted, List<String> present) {
+        List<String> stale = present.stream()
+                .filter(line -> line.startsWith(":" + IptablesChains.PREFIX))
+                .map(line -> line.substring(1, line.indexOf(' ')))
+                .filter(chain -> !wanted.containsKey(chain))
+                .toList();
+        List<String> lines = new ArrayList<>();
+        wanted.keySet().forEach(chain -> lines.add(":" + chain + " - [0:0]"));
+        stale.forEach(chain -> lines.add(":" + chain + " - [0:0]"));
+        wanted.forEach((chain, rules) -> rules.forEach(rule -> lines.add("-A " + chain + " " + rule)));
+        for (String hook : hooks) {
+            if (present.contains("-A " + jump(hook)) == wanted.isEmpty()) {
+                lines.add((wanted.isEmpty() ? "-D " : "-I ") + jump(hook));
+            }
+        }
+        stale.forEach(chain -> lines.add("-X " + chain));
+        return lines;
+    }
+
+    private static String jump(String hook) {
+        return hook + " -j " + IptablesChains.PREFIX + hook;
+    }
+
+    private static Map<String, List<String>> byTable(String saved) {
+        Map<String, List<String>> tables = new HashMap<>();
+        List<String> table = new ArrayList<>();
+        for (String line : saved.lines().toList()) {
+            if (line.startsWith("*")) {
+                table = tables.computeIfAbsent(line.substring(1), any -> new ArrayList<>());
+            } else {
+                table.add(line);
+            }
+        }
+        return tables;
+    }
+}

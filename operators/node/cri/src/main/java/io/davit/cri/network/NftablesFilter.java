@@ -1,0 +1,43 @@
+package io.davit.cri.network;
+
+import io.davit.cri.linux.ProcessRunner;
+import io.davit.network.service.ServiceRules;
+import org.jspecify.annotations.Nullable;
+
+/** Programs a {@link NftablesRuleset} into the kernel. Each update is one transaction. */
+final class NftablesFilter implements PacketFilter {
+
+    private @Nullable NftablesRuleset applied;
+
+    static void remove() {
+        ProcessRunner.feed(
+                "add table %s\ndelete table %s\n".formatted(NftablesRuleset.TABLE, NftablesRuleset.TABLE),
+                "nft",
+                "-f",
+                "-");
+    }
+
+    @Override
+    public void apply(PacketFilterState state) {
+        ServiceRules services = new ServiceRules();
+        state.ports().forEach(services::add);
+        NftablesRuleset wanted = new NftablesRuleset(state, services);
+        state.isolated().forEach(wanted::isolate);
+        if (!wanted.isSameAs(applied)) {
+            NftablesRuleset before = applied;
+            applied = null; // after a failure the entire table is replaced
+            ProcessRunner.feed(wanted.script(before), "nft", "-f", "-");
+            applied = wanted;
+        }
+    }
+
+    @Override
+    public void forgetIfLost() {
+        if (!ProcessRunner.run("nft", "list", "tables", "ip")
+                .lines()
+                .toList()
+                .contains("table " + NftablesRuleset.TABLE)) {
+            applied = null;
+        }
+    }
+}

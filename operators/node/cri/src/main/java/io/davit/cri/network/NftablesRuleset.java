@@ -1,0 +1,198 @@
+package io.davit.cri.network;
+
+import io.davit.network.policy.AllowedTraffic;
+import io.davit.network.policy.Direction;
+import io.davit.network.service.ServiceRules;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The contents of the nftables table {@code ip davit}: Services, masquerading, and NetworkPolicies of the node's pods.
+ */
+final class NftablesRuleset {
+
+    static final String TABLE = "ip davit";
+
+    private static final String BY_ADDRESS = "ipv4_addr . inet_proto . inet_service : verdict";
+    private static final String BY_PORT = "inet_proto . inet_service : verdict";
+    private static final String DESTINATION = "ip daddr . meta l4proto . th dport vmap @";
+
+    /**
+     * The masquerade mark. It differs from kube-proxy's 0x4000 and the portmap plugin's 0x2000, whose rules may also be
+     * present.
+     */
+    static final String MARK = "0x1000";
+
+    /** The table's objects, keyed by {@code map NAME}, {@code set NAME} or {@code chain NAME}. */
+    private final Map<String, List<String>> objects = new LinkedHashMap<>();
+
+    NftablesRuleset(PacketFilterState state, ServiceRules services) {
+        collection("set pod-ranges", "ipv4_addr; flags interval; auto-merge", state.podRanges());
+        collection("set other-pods", "ipv4_addr", state.otherPods());
+        collection("set cluster-ips", "ipv4_addr", state.clusterIps());
+        List.of("service-ips", "no-endpoint-services", "firewall-ips")
+                .forEach(name -> map(name, BY_ADDRESS, services.map(name)));
+        List.of("service-nodeports", "no-endpoint-nodeports").forEach(name -> map(name, BY_PORT, services.map(name)));
+        services.affinitySets()
+                .forEach((name, seconds) -> objects.put(
+                        affinity(name, seconds),
+                        List.of("type ipv4_addr; flags dynamic,timeout; timeout " + seconds + "s")));
+        services.chains()
+                .forEach((name, rules) -> objects.put(
+                        "chain " + name,
+                        rules.stream().map(rule -> withTimeouts(rule, services)).toList()));
+        chain("mark-for-masquerade", "meta mark set meta mark | " + MARK);
+        chain("reject-chain", "meta l4proto tcp reject with tcp reset", "reject");
+        chain(
+                "services",
+                DESTINATION + "service-ips",
+                "fib daddr type local ip daddr != 127.0.0.0/8 meta l4proto . th dport vmap @service-nodeports");
+        chain("no-endpoints", DESTINATION + "no-endpoint-services", "ip daddr @cluster-ips goto reject-chain");
+        chain(
+                "filter-prerouting",
+                "type filter hook prerouting priority -110",
+                "iifname \"veth*\" ip saddr @pod-ranges fib saddr . iif oif missing drop",
+                "ct state new " + DESTINATION + "firewall-ips");
+        chain("nat-prerouting", "type nat hook prerouting priority -100", "jump services");
+        chain("nat-output", "type nat hook output priority -100", "jump services");
+        chain(
+                "nat-postrouting",
+                "type nat hook postrouting priority 100",
+                "meta mark & %s != 0 meta mark set meta mark ^ %s masquerade fully-random".formatted(MARK, MARK),
+                "ip saddr @pod-ranges ip daddr != @pod-ranges fib saddr type != local masquerade fully-random");
+        chain(
+                "filter-input",
+                "type filter hook input priority 0",
+                "ct state != new accept",
+                "ip daddr %s ip saddr != @pod-ranges ip saddr != @other-pods iif != lo drop".formatted(state.gateway()),
+                "ip daddr != 127.0.0.0/8 meta l4proto . th dport vmap @no-endpoint-nodeports",
+                "jump no-endpoints");
+        chain("filter-output", "type filter hook output priority 0", "ct state new jump no-endpoints");
+        chain(
+                "filter-forward",
+                "type filter hook forward priority 0",
+                "ct state established,related accept",
+                "jump no-endpoints",
+                "ip saddr vmap @egress",
+                "ip daddr vmap @ingress");
+        isolate(Direction.INGRESS, Map.of());
+        isolate(Direction.EGRESS, Map.of());
+    }
+
+    /**
+     * Adds the NetworkPolicy rules. Only forwarded packets are filtered, so traffic between a pod and its node is
+     * always allowed.
+     *
+     * @param pods the allowances of this node's isolated pods, by address
+     */
+    void isolate(Direction direction, Map<String, List<AllowedTraffic>> pods) {
+        String peer = direction == Direction.INGRESS ? "ip saddr " : "ip daddr ";
+        Map<String, String> verdicts = new TreeMap<>();
+        pods.forEach((address, allowed) -> {
+            List<String> rules = new ArrayList<>(List.of(peer + address + " return"));
+            allowed.forEach(each -> rule(peer, each).ifPresent(rules::add));
+            rules.add("drop");
+            objects.put("chain " + direction + "-" + address, rules);
+            verdicts.put(address, "jump " + direction + "-" + address);
+        });
+        map(direction.toString(), "ipv4_addr : verdict", verdicts);
+    }
+
+    private static Optional<String> rule(String peer, AllowedTraffic allowedTraffic) {
+        String peers = ipv4(allowedTraffic.peers());
+        String except = ipv4(allowedTraffic.except());
+        StringBuilder rule = new StringBuilder(peer + "{ " + peers + " } ");
+        if (!except.isEmpty()) {
+            rule.append(peer).append("!= { ").append(except).append(" } ");
+        }
+        if (!allowedTraffic.protocol().isEmpty()) {
+            rule.append(allowedTraffic.protocol().toLowerCase(Locale.ROOT))
+                    .append(" dport ")
+                    .append(allowedTraffic.firstPort());
+            rule.append(
+                    allowedTraffic.lastPort() > allowedTraffic.firstPort()
+                            ? "-" + allowedTraffic.lastPort() + " "
+                            : " ");
+        }
+        return peers.isEmpty() ? Optional.empty() : Optional.of(rule + "return");
+    }
+
+    private static String ipv4(Set<String> addresses) {
+        return addresses.stream().filter(each -> !each.contains(":")).sorted().collect(Collectors.joining(", "));
+    }
+
+    /**
+     * Returns the {@code nft -f} transaction that produces this ruleset. An update from a known state preserves session
+     * affinity.
+     *
+     * @param before the current ruleset, or null to replace the entire table
+     */
+    String script(@Nullable NftablesRuleset before) {
+        StringBuilder script = new StringBuilder("add table " + TABLE + "\n");
+        script.append(before == null ? "delete" : "flush").append(" table " + TABLE + "\n");
+        Set<String> old = before == null ? Set.of() : before.objects.keySet();
+        old.stream()
+                .filter(name -> !name.startsWith("chain ") && !name.startsWith("set affinity-"))
+                .forEach(name -> script.append(command("flush", name)));
+        old.stream().filter(name -> !objects.containsKey(name)).forEach(name -> script.append(command("delete", name)));
+        script.append("table " + TABLE + " {\n");
+        objects.forEach((name, lines) -> script.append(name)
+                .append(" {\n")
+                .append(String.join("\n", lines))
+                .append("\n}\n"));
+        return script.append("}\n").toString();
+    }
+
+    boolean isSameAs(@Nullable NftablesRuleset other) {
+        return other != null && objects.equals(other.objects);
+    }
+
+    /** Returns the name of an affinity set. It includes the timeout, because a set's timeout is immutable. */
+    private static String affinity(String name, int seconds) {
+        return "set " + name + "/" + seconds;
+    }
+
+    private static String withTimeouts(String rule, ServiceRules services) {
+        int start = rule.indexOf("@affinity-");
+        if (start < 0) {
+            return rule;
+        }
+        int end = rule.indexOf(' ', start);
+        return rule.substring(0, end) + "/" + services.affinitySets().get(rule.substring(start + 1, end))
+                + rule.substring(end);
+    }
+
+    private static String command(String verb, String object) {
+        return verb + " " + object.replaceFirst(" ", " " + TABLE + " ") + "\n";
+    }
+
+    private void chain(String name, String... lines) {
+        objects.put("chain " + name, List.of(lines));
+    }
+
+    private void map(String name, String type, Map<String, String> verdicts) {
+        collection(
+                "map " + name,
+                type,
+                verdicts.entrySet().stream()
+                        .map(each -> each.getKey() + " : " + each.getValue())
+                        .toList());
+    }
+
+    private void collection(String name, String type, Collection<String> elements) {
+        objects.put(
+                name,
+                elements.isEmpty()
+                        ? List.of("type " + type)
+                        : List.of("type " + type, "elements = { " + String.join(", ", elements) + " }"));
+    }
+}

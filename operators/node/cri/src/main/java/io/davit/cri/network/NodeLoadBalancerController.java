@@ -1,0 +1,104 @@
+package io.davit.cri.network;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.network.state.IpAddresses;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Service;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Assigns the addresses of the ready nodes to LoadBalancer Services; the nodes' rules then forward to the endpoints. If
+ * Services share a port, the oldest wins.
+ */
+public final class NodeLoadBalancerController implements Controller {
+
+    private static final String COMPONENT = "service-controller";
+    private static final Key ALL = new Key(null, "services");
+    private static final String EXCLUDED = "node.kubernetes.io/exclude-from-external-load-balancers";
+
+    private final Set<Integer> reserved;
+
+    /**
+     * @param reserved the node TCP ports that Services may not use
+     */
+    public NodeLoadBalancerController(Set<Integer> reserved) {
+        this.reserved = reserved;
+    }
+
+    @Override
+    public String name() {
+        return "service-lb-controller";
+    }
+
+    @Override
+    public Reconciler start(Cluster cluster) {
+        Cache<Service> services = cluster.watch(Service.class, any -> ALL);
+        Cache<Node> nodes = cluster.watch(Node.class, any -> ALL);
+        return key -> {
+            List<String> addresses = nodes.all().stream()
+                    .filter(NodeLoadBalancerController::serves)
+                    .flatMap(node -> IpAddresses.of(node).stream().limit(1))
+                    .toList();
+            Map<String, String> owners = new HashMap<>();
+            reserved.forEach(port -> owners.put(port + "/TCP", "the node itself"));
+            services.all().stream()
+                    .filter(each -> "LoadBalancer".equals(each.getSpec().getType())
+                            && each.getSpec().getLoadBalancerClass() == null)
+                    .sorted(Comparator.comparing((Service each) ->
+                                    IpAddresses.ofBalancer(each).isEmpty())
+                            .thenComparing(each -> each.getMetadata().getCreationTimestamp()))
+                    .forEach(service ->
+                            report(cluster, service, claim(cluster, service, owners) ? addresses : List.of()));
+            return Result.done();
+        };
+    }
+
+    private static boolean serves(Node node) {
+        return !node.getMetadata().getLabels().containsKey(EXCLUDED)
+                && node.getStatus().getConditions().stream()
+                        .anyMatch(each -> each.getType().equals("Ready")
+                                && each.getStatus().equals("True"));
+    }
+
+    private static boolean claim(Cluster cluster, Service service, Map<String, String> owners) {
+        List<String> ports = service.getSpec().getPorts().stream()
+                .map(port -> port.getPort() + "/" + port.getProtocol())
+                .toList();
+        for (String port : ports) {
+            if (owners.containsKey(port)) {
+                String message = "Error syncing load balancer: port %s of the nodes is used by %s"
+                        .formatted(port, owners.get(port));
+                cluster.events().from(COMPONENT).warning(service, "SyncLoadBalancerFailed", message);
+                return false;
+            }
+        }
+        ports.forEach(port -> owners.put(port, "Service " + Key.of(service)));
+        return true;
+    }
+
+    private static void report(Cluster cluster, Service service, List<String> addresses) {
+        if (!IpAddresses.ofBalancer(service).equals(Set.copyOf(addresses))) {
+            ObjectNode patch = JsonNodeFactory.instance.objectNode();
+            ArrayNode ingress =
+                    patch.putObject("status").putObject("loadBalancer").putArray("ingress");
+            addresses.forEach(address -> ingress.addObject().put("ip", address));
+            String path = Kind.of(Service.class)
+                    .path(
+                            service.getMetadata().getNamespace(),
+                            service.getMetadata().getName());
+            cluster.api()
+                    .send("PATCH", path + "/status?fieldManager=" + COMPONENT, "application/merge-patch+json", patch);
+        }
+    }
+}

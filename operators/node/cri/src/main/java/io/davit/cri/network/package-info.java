@@ -1,0 +1,5 @@
+/** Pod networking: addresses, routes, Services and NetworkPolicies. */
+@NullMarked
+package io.davit.cri.network;
+
+import org.jspecify.annotations.NullMarked;

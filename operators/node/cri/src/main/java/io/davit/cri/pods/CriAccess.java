@@ -1,0 +1,132 @@
+package io.davit.cri.pods;
+
+import io.davit.cri.api.CriClient;
+import io.davit.cri.api.CriException;
+import io.davit.cri.api.StreamingClient;
+import io.davit.cri.linux.HostInfo;
+import io.davit.kubelet.access.ContainerInstance;
+import io.davit.kubelet.access.ExecStreams;
+import io.davit.kubelet.access.LogConsumer;
+import io.davit.kubelet.access.PodAccess;
+import io.davit.kubelet.access.PodContainers;
+import io.davit.kubelet.access.ResourceUsage;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Logs, exec, attach, port forwarding and usage of real containers. */
+final class CriAccess implements PodAccess {
+
+    /** The shortest window for CPU rates; shorter ones are too noisy. */
+    private static final Duration SHORTEST_WINDOW = Duration.ofSeconds(1);
+
+    private static final String MACHINE = "";
+
+    private final CriClient cri;
+    private final StreamingClient streaming;
+    private final InstantSource clock;
+    private Map<String, CriClient.ContainerStats> samples = Map.of();
+    private @Nullable ResourceUsage usage;
+    private Instant sampled = Instant.EPOCH;
+
+    CriAccess(CriClient cri, InstantSource clock) {
+        this.cri = cri;
+        this.streaming = new StreamingClient(cri);
+        this.clock = clock;
+    }
+
+    @Override
+    public void logs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
+        Optional<CriClient.ContainerDetails> details = cri.container(CriRuntime.bare(run.id()));
+        if (details.isPresent()) {
+            new CriLogFile(details.get().log()).read(lines);
+        }
+    }
+
+    @Override
+    public int exec(ContainerInstance run, List<String> command, ExecStreams streams) throws IOException {
+        return streaming.exec(CriRuntime.bare(run.id()), command, streams);
+    }
+
+    @Override
+    public void attach(ContainerInstance run, ExecStreams streams, LogConsumer printed) throws IOException {
+        streaming.attach(
+                CriRuntime.bare(run.id()),
+                streams,
+                Boolean.TRUE.equals(run.container().getStdin()));
+    }
+
+    @Override
+    public void forward(Pod pod, int port, InputStream in, OutputStream out) throws IOException {
+        try {
+            CriClient.SandboxItem sandbox = cri.sandboxes(pod.getMetadata().getUid()).stream()
+                    .filter(CriClient.SandboxItem::ready)
+                    .findFirst()
+                    .orElseThrow(() -> new ConnectException("the pod has no sandbox"));
+            streaming.forward(sandbox.id(), port, in, out);
+        } catch (CriException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Returns the current usage. CPU is averaged since the last call, or since the container started. */
+    @Override
+    public synchronized ResourceUsage usage() {
+        Instant now = clock.instant();
+        if (usage == null || now.isAfter(sampled.plus(SHORTEST_WINDOW))) {
+            Map<String, CriClient.ContainerStats> current = new HashMap<>();
+            cri.stats().forEach(each -> current.put(each.id(), each));
+            current.put(
+                    MACHINE,
+                    new CriClient.ContainerStats(
+                            MACHINE, now, HostInfo.busyNanos(), HostInfo.memory() - HostInfo.availableMemory()));
+            usage = new Window(samples, current);
+            samples = current;
+            sampled = now;
+        }
+        return usage;
+    }
+
+    private record Window(Map<String, CriClient.ContainerStats> before, Map<String, CriClient.ContainerStats> after)
+            implements ResourceUsage {
+
+        @Override
+        public Amount of(Pod pod, Container container) {
+            return PodContainers.status(pod, container.getName())
+                    .filter(status -> status.getState().getRunning() != null)
+                    .flatMap(status -> of(
+                            CriRuntime.bare(status.getContainerID()),
+                            Instant.parse(status.getState().getRunning().getStartedAt())))
+                    .orElse(new Amount(0, 0));
+        }
+
+        @Override
+        public Optional<Amount> ofNode() {
+            return of(MACHINE, HostInfo.booted());
+        }
+
+        private Optional<Amount> of(String id, Instant started) {
+            return Optional.ofNullable(after.get(id)).map(last -> {
+                CriClient.ContainerStats first =
+                        before.getOrDefault(id, new CriClient.ContainerStats(id, started, 0, 0));
+                long millis =
+                        Math.max(1, Duration.between(first.at(), last.at()).toMillis());
+                return new Amount(
+                        (long) (Math.max(0, last.cpuNanos() - first.cpuNanos()) * 1_000.0 / millis),
+                        last.workingSetBytes(),
+                        last.cpuNanos());
+            });
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package io.davit.cri.pods;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.kubelet.access.LogConsumer;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The CRI log file of one container instance, with lines such as {@code 2026-01-31T10:00:00.123456789Z stdout F text}.
+ * {@code P} marks a partial line.
+ */
+record CriLogFile(Path path) {
+
+    private static final long LARGEST = 10 << 20;
+    private static final int END_BYTES = 2048;
+    private static final int END_LINES = 80;
+
+    /** Receives log lines. */
+    private interface Sink {
+        void write(Instant time, byte[] content) throws IOException;
+    }
+
+    /** Reads from the oldest line, and follows the log across rotations until the reader stops. */
+    void read(LogConsumer lines) throws IOException, InterruptedException {
+        try (Reader reader = new Reader(lines::write)) {
+            for (Optional<Instant> until = lines.next(); until.isPresent(); until = lines.next()) {
+                reader.readOn();
+            }
+        }
+    }
+
+    /** Returns the last lines, for a termination message. */
+    String end() throws IOException {
+        Deque<byte[]> lines = new ArrayDeque<>();
+        try (Reader reader = new Reader((time, content) -> {
+            lines.add(content);
+            if (lines.size() > END_LINES) {
+                lines.remove();
+            }
+        })) {
+            reader.readOn();
+        }
+        ByteArrayOutputStream end = new ByteArrayOutputStream();
+        lines.forEach(end::writeBytes);
+        int length = Math.min(end.size(), END_BYTES);
+        return new String(end.toByteArray(), end.size() - length, length, UTF_8);
+    }
+
+    /** Rotates a file larger than 10 MiB, replacing the previous rotation, and makes the runtime reopen the log. */
+    void rotate(Runnable reopen) throws IOException {
+        if (Files.exists(path) && Files.size(path) > LARGEST) {
+            Files.move(path, rotated(), StandardCopyOption.ATOMIC_MOVE);
+        }
+        if (!Files.exists(path)) {
+            reopen.run();
+        }
+    }
+
+    void delete() {
+        var _ = path.toFile().delete();
+        var _ = rotated().toFile().delete();
+    }
+
+    Path rotated() {
+        return path.resolveSibling(path.getFileName() + ".1");
+    }
+
+    private final class Reader implements Closeable {
+
+        private final Sink sink;
+        private final ByteBuffer buffer = ByteBuffer.allocate(64 * 1024);
+        private final ByteArrayOutputStream entry = new ByteArrayOutputStream();
+        private @Nullable FileChannel file;
+        private @Nullable Object identity;
+
+        Reader(Sink sink) throws IOException {
+            this.sink = sink;
+            open(rotated());
+        }
+
+        /** Reads up to the current end of the log. */
+        void readOn() throws IOException {
+            Object current = identity(path);
+            drain();
+            if (current != null && !current.equals(identity)) {
+                open(path);
+                drain();
+            }
+        }
+
+        private void open(Path next) throws IOException {
+            Object found = identity(next);
+            if (found != null) {
+                close();
+                file = FileChannel.open(next);
+                identity = found;
+            }
+        }
+
+        private static @Nullable Object identity(Path file) throws IOException {
+            try {
+                return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+            } catch (NoSuchFileException e) {
+                return null;
+            }
+        }
+
+        /** Reads only up to the current size; otherwise it might never catch up with a fast writer. */
+        private void drain() throws IOException {
+            FileChannel from = file;
+            long size = from == null ? 0 : from.size();
+            while (from != null && from.position() < size && from.read(buffer.clear()) > 0) {
+                int start = 0;
+                for (int i = 0; i < buffer.position(); i++) {
+                    if (buffer.get(i) == '\n') {
+                        entry.write(buffer.array(), start, i + 1 - start);
+                        parse(entry.toByteArray());
+                        entry.reset();
+                        start = i + 1;
+                    }
+                }
+                entry.write(buffer.array(), start, buffer.position() - start);
+            }
+        }
+
+        private void parse(byte[] bytes) throws IOException {
+            String[] head = new String(bytes, 0, Math.min(bytes.length, 64), StandardCharsets.ISO_8859_1).split(" ", 4);
+            if (head.length < 4) {
+                return;
+            }
+            int start = head[0].length() + head[1].length() + head[2].length() + 3;
+            int end = head[2].startsWith("P") ? bytes.length - 1 : bytes.length;
+            try {
+                sink.write(Instant.parse(head[0]), Arrays.copyOfRange(bytes, start, end));
+            } catch (DateTimeParseException e) {
+                // a line truncated by a runtime crash
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (file != null) {
+                file.close();
+            }
+        }
+    }
+}

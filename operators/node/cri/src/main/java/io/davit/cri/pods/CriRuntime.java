@@ -1,0 +1,276 @@
+package io.davit.cri.pods;
+
+import io.davit.cri.api.CriClient;
+import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.api.CriException;
+import io.davit.cri.linux.Mounts;
+import io.davit.cri.volumes.NodeDirectory;
+import io.davit.cri.volumes.VolumeSourceCache;
+import io.davit.kubelet.ContainerRuntime;
+import io.davit.kubelet.access.ClusterView;
+import io.davit.kubelet.access.PodAccess;
+import io.davit.kubelet.access.PodContainers;
+import io.davit.kubelet.eviction.TerminationReason;
+import io.davit.operator.cache.Key;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs containers on a CRI runtime. Calls for the same pod name never overlap. Closing it does not stop containers. */
+public final class CriRuntime implements ContainerRuntime, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CriRuntime.class);
+    private static final Duration UPKEEP = Duration.ofSeconds(10);
+    private static final long ORPHAN_GRACE = 2;
+
+    private final NodeContext node;
+    private final CriClient cri;
+    private final String version;
+    private final PulledImages pulled;
+    private final CriAccess access;
+    private final PodLifecycleEventGenerator generator;
+    private final Map<Owner, RunningPod> pods = new ConcurrentHashMap<>();
+
+    /** The pods that may have containers or files on the node. */
+    private final Set<Owner> known = ConcurrentHashMap.newKeySet();
+
+    private final Set<Owner> finished = ConcurrentHashMap.newKeySet();
+    private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
+
+    public CriRuntime(NodeContext node) {
+        this.node = node;
+        this.cri = node.cri();
+        this.version = cri.version();
+        this.pulled = new PulledImages(node.settings().directory().resolve("pulled"), cri);
+        this.access = new CriAccess(cri, node.cluster()::now);
+        this.generator = new PodLifecycleEventGenerator(cri, this::notice, () -> known.forEach(this::notice));
+        known.addAll(node.directory().owners());
+    }
+
+    /** Starts watching the runtime. Call it once the pod cache has synced. */
+    public void begin() {
+        known.forEach(this::notice);
+        var _ = background.submit(() -> {
+            generator.run();
+            return null;
+        });
+        repeat("update volumes", () -> {
+            VolumeSourceCache sources = new VolumeSourceCache(node.cluster().api());
+            pods.values().forEach(pod -> pod.refreshVolumes(sources));
+        });
+        repeat("rotate logs", this::rotateLogs);
+        repeat("remove unused images", () -> pulled.collect(node.cluster().now()));
+    }
+
+    /** Strips the runtime's prefix from a container ID. */
+    static String bare(String id) {
+        return id.substring(id.lastIndexOf('/') + 1);
+    }
+
+    @Override
+    public PodAccess access(ClusterView around) {
+        return access;
+    }
+
+    @Override
+    public String version() {
+        return version;
+    }
+
+    @Override
+    public boolean recordsEvents() {
+        return true;
+    }
+
+    @Override
+    public Sandbox sandbox(Pod pod, String proposed) {
+        return of(pod).sandbox(pod);
+    }
+
+    @Override
+    public boolean isInSandbox(Pod pod, ContainerStatus reported) {
+        return reported.getContainerID() != null && of(pod).isInSandbox(bare(reported.getContainerID()));
+    }
+
+    @Override
+    public Start start(Pod pod, Container container, int attempt, Instant now) {
+        Start start = of(pod).start(pod, container, attempt, now);
+        if (start instanceof Started
+                && (!"Always".equals(pod.getSpec().getRestartPolicy())
+                        || pod.getSpec().getInitContainers().contains(container))) {
+            generator.hurry();
+        }
+        return start;
+    }
+
+    @Override
+    public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
+        return of(pod).look(pod, container, reported, now);
+    }
+
+    @Override
+    public Ended stop(Pod pod, Container container, Instant asked, Instant deadline) {
+        return of(pod).stop(pod, container, id(pod, container), deadline);
+    }
+
+    @Override
+    public void preStop(Pod pod, Container container, Instant deadline) {
+        of(pod).running(pod, container, id(pod, container))
+                .preStop("Stopping container " + container.getName(), deadline);
+    }
+
+    /** Stops a container gracefully, so that its restart policy starts it again. */
+    void restart(Pod pod, Container container, String message) {
+        of(pod).running(pod, container, id(pod, container)).restart(message, null);
+    }
+
+    /** Removes all unused images that the agent pulled. */
+    public void reclaimImages() throws IOException {
+        pulled.free(Long.MAX_VALUE, node.cluster().now());
+    }
+
+    private String id(Pod pod, Container container) {
+        return PodContainers.status(pod, container.getName())
+                .filter(status -> status.getState().getRunning() != null)
+                .map(status -> bare(status.getContainerID()))
+                .orElseGet(() -> latest(pod, container));
+    }
+
+    /** Returns the ID of a container whose start has not been reported yet. */
+    private String latest(Pod pod, Container container) {
+        return cri.containers(pod.getMetadata().getUid()).stream()
+                .filter(each -> each.name().equals(container.getName()))
+                .map(CriClient.ContainerItem::id)
+                .reduce("missing", (earlier, later) -> later);
+    }
+
+    /**
+     * Records the Events of started containers. They are deferred until now so that they do not delay the start and its
+     * status update.
+     */
+    public void recordStarts(Pod pod) {
+        Optional.ofNullable(pods.get(Owner.of(pod))).ifPresent(each -> each.recordStarts(pod));
+    }
+
+    /**
+     * Kills the remaining containers of a terminated pod and releases its address and volumes. Its logs and writable
+     * layers are kept, unless it was evicted.
+     */
+    public void finish(Pod pod) throws IOException {
+        Owner owner = Owner.of(pod);
+        known.add(owner);
+        if (!finished.contains(owner)) {
+            forget(owner);
+            cri.sandboxes(owner.uid()).forEach(sandbox -> cri.stopSandbox(sandbox.id()));
+            Mounts.remove(node.directory().of(owner).resolve("subpaths"));
+            Mounts.remove(node.directory().of(owner).resolve("volumes"));
+            if (TerminationReason.isEviction(pod.getStatus().getReason())) {
+                remove(cri, node.directory(), owner);
+            }
+            finished.add(owner);
+        }
+    }
+
+    /**
+     * Removes everything that earlier pods with this name left behind.
+     *
+     * @param current the UID of the current pod with this name; empty if there is none
+     */
+    public void removeOthers(Key name, String current) throws IOException {
+        for (Owner owner : List.copyOf(known)) {
+            if (owner.pod().equals(name) && !owner.uid().equals(current)) {
+                forget(owner);
+                remove(cri, node.directory(), owner);
+                known.remove(owner);
+                finished.remove(owner);
+            }
+        }
+    }
+
+    /** Removes a pod's containers, sandboxes, mounts and files. */
+    public static void remove(CriClient cri, NodeDirectory directory, Owner owner) throws IOException {
+        cri.containers(owner.uid()).stream()
+                .filter(each -> each.phase() == CriClient.Phase.RUNNING)
+                .forEach(each -> cri.stopContainer(each.id(), ORPHAN_GRACE));
+        for (CriClient.SandboxItem sandbox : cri.sandboxes(owner.uid())) {
+            cri.stopSandbox(sandbox.id());
+            cri.removeSandbox(sandbox.id());
+        }
+        cri.containers(owner.uid()).forEach(each -> cri.removeContainer(each.id()));
+        PodLogs.removeAll(owner);
+        Mounts.remove(directory.of(owner));
+    }
+
+    private void forget(Owner owner) {
+        Optional.ofNullable(pods.remove(owner)).ifPresent(RunningPod::close);
+        node.network().release(owner.uid());
+    }
+
+    private RunningPod of(Pod pod) {
+        Owner owner = Owner.of(pod);
+        boolean isNew = known.add(owner);
+        return pods.computeIfAbsent(
+                owner, any -> new RunningPod(node, pulled, version.substring(0, version.lastIndexOf('/') + 1), isNew));
+    }
+
+    private void notice(Owner owner) {
+        known.add(owner);
+        node.cluster().enqueue(owner.pod());
+    }
+
+    private void rotateLogs() throws IOException {
+        for (CriClient.ContainerItem container : cri.containers("")) {
+            if (container.phase() == CriClient.Phase.RUNNING) {
+                Path file = Path.of(container.name(), container.attempt() + ".log");
+                // A container that an earlier release started still logs to the pod's directory.
+                Path legacy =
+                        node.directory().of(container.owner()).resolve("logs").resolve(file);
+                boolean isLegacy = Files.exists(legacy) || Files.exists(new CriLogFile(legacy).rotated());
+                new CriLogFile(
+                                isLegacy
+                                        ? legacy
+                                        : PodLogs.directory(container.owner()).resolve(file))
+                        .rotate(() -> cri.reopenLog(container.id()));
+            }
+        }
+    }
+
+    private interface Chore {
+        void run() throws IOException;
+    }
+
+    private void repeat(String what, Chore chore) {
+        var _ = background.submit(() -> {
+            while (true) {
+                Thread.sleep(UPKEEP);
+                try {
+                    chore.run();
+                } catch (CriException e) {
+                    LOG.debug("Could not {}: {}", what, e.getMessage());
+                } catch (IOException | RuntimeException e) {
+                    LOG.warn("Could not {}: {}", what, e.toString());
+                }
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        background.shutdownNow();
+        pods.values().forEach(RunningPod::close);
+    }
+}

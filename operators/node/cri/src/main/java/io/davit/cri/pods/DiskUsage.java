@@ -1,0 +1,94 @@
+package io.davit.cri.pods;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.linux.NodeException;
+import io.davit.cri.linux.ProcessRunner;
+import io.davit.kubelet.access.PodContainers;
+import io.davit.kubelet.eviction.EphemeralStorage;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Measures the ephemeral storage of pods. An instance serves one round of measurements. */
+public final class DiskUsage {
+
+    private final NodeContext node;
+    private final Predicate<Path> counts;
+    private final Map<String, Long> layers;
+
+    private DiskUsage(NodeContext node, Predicate<Path> counts) {
+        this.node = node;
+        this.counts = counts;
+        this.layers = counts.test(node.cri().imageDirectory()) ? node.cri().writableLayers() : Map.of();
+    }
+
+    public static DiskUsage onAllFilesystems(NodeContext node) {
+        return new DiskUsage(node, Files::exists);
+    }
+
+    /** Counts only what an eviction would free on the filesystem of the node's directory. */
+    public static DiskUsage onNodeFilesystem(NodeContext node) {
+        Optional<Object> own = device(node.settings().directory());
+        return new DiskUsage(node, path -> device(path).equals(own));
+    }
+
+    public EphemeralStorage of(Pod pod) {
+        Map<String, Long> containers = sizes(
+                PodLogs.directory(Owner.of(pod)), PodContainers.declared(pod).map(Container::getName));
+        PodContainers.declared(pod)
+                .flatMap(container -> PodContainers.status(pod, container.getName()).stream())
+                .filter(status -> status.getContainerID() != null)
+                .forEach(status -> containers.merge(
+                        status.getName(),
+                        layers.getOrDefault(CriRuntime.bare(status.getContainerID()), 0L),
+                        Long::sum));
+        Stream<String> volumes = pod.getSpec().getVolumes().stream()
+                .filter(volume -> volume.getEmptyDir() != null
+                        && !"Memory".equals(volume.getEmptyDir().getMedium()))
+                .map(Volume::getName);
+        return new EphemeralStorage(containers, sizes(node.directory().of(pod).resolve("volumes"), volumes));
+    }
+
+    /**
+     * Uses {@code du}, because Java cannot read the allocated size of a sparse file. Files that vanish meanwhile are
+     * skipped.
+     */
+    private Map<String, Long> sizes(Path parent, Stream<String> names) {
+        List<String> paths =
+                names.map(parent::resolve).filter(counts).map(Path::toString).toList();
+        Map<String, Long> sizes = new HashMap<>();
+        if (!paths.isEmpty()) {
+            try (InputStream output = ProcessRunner.outputOf(
+                    Stream.concat(Stream.of("du", "-skx"), paths.stream()).toArray(String[]::new))) {
+                new String(output.readAllBytes(), UTF_8)
+                        .lines()
+                        .forEach(line -> sizes.put(
+                                line.substring(line.lastIndexOf('/') + 1),
+                                1024 * Long.parseLong(line.substring(0, line.indexOf('\t')))));
+            } catch (IOException e) {
+                throw NodeException.of("cannot measure " + parent, e);
+            }
+        }
+        return sizes;
+    }
+
+    private static Optional<Object> device(Path path) {
+        try {
+            return Optional.of(Files.getAttribute(path, "unix:dev"));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+}

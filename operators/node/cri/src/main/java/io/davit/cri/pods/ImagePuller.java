@@ -1,0 +1,180 @@
+package io.davit.cri.pods;
+
+import io.davit.cri.api.CriClient;
+import io.davit.cri.api.CriException;
+import io.davit.cri.api.CriProto.AuthConfig;
+import io.davit.cri.linux.NodeException;
+import io.davit.kubelet.ContainerRuntime.Preparing;
+import io.davit.kubelet.ContainerRuntime.Start;
+import io.davit.kubelet.ContainerRuntime.StartFailed;
+import io.davit.operator.cache.Key;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Pulls the images of one pod in the background. Failed pulls are retried with exponential backoff, from 10 seconds to
+ * five minutes.
+ */
+final class ImagePuller {
+
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+
+    private sealed interface Pull {}
+
+    private record Running(Thread thread) implements Pull {}
+
+    private record Done() implements Pull {}
+
+    private record Failed(String message, Duration pause, Instant at) implements Pull {}
+
+    private final NodeContext node;
+    private final PulledImages pulled;
+    private final Map<String, Pull> pulls = new HashMap<>();
+
+    ImagePuller(NodeContext node, PulledImages pulled) {
+        this.node = node;
+        this.pulled = pulled;
+    }
+
+    /**
+     * Calls {@code then} once the image is present; until then, returns why the container is waiting. {@code events}
+     * receives a reason and a message.
+     */
+    Start with(
+            Pod pod,
+            Container container,
+            Instant now,
+            Consumer<Map.Entry<String, String>> events,
+            Function<CriClient.Image, Start> then) {
+        String name = container.getImage();
+        String policy = Objects.requireNonNullElse(container.getImagePullPolicy(), "IfNotPresent");
+        boolean fresh = takeDone(name);
+        Optional<CriClient.Image> present = policy.equals("Always") && !fresh
+                ? Optional.empty()
+                : node.cri().image(name);
+        if (present.isPresent()) {
+            if (!fresh) {
+                events.accept(Map.entry(
+                        "Pulled",
+                        "Container image \"%s\" already present on machine and can be accessed by the pod"
+                                .formatted(name)));
+            }
+            return then.apply(present.get());
+        }
+        return policy.equals("Never")
+                ? new StartFailed(
+                        "ErrImageNeverPull",
+                        "Container image \"%s\" is not present with pull policy of Never".formatted(name))
+                : pull(pod, name, now);
+    }
+
+    private synchronized boolean takeDone(String name) {
+        return pulls.remove(name, new Done());
+    }
+
+    private synchronized Start pull(Pod pod, String name, Instant now) {
+        Pull last = pulls.get(name);
+        if (last instanceof Failed failed && now.isBefore(failed.at().plus(failed.pause()))) {
+            return new StartFailed(
+                    failed.message().contains("failed to parse image reference") ? "InvalidImageName" : "ErrImagePull",
+                    failed.message());
+        }
+        if (last == null || last instanceof Failed) {
+            Duration pause = last instanceof Failed failed ? failed.pause().multipliedBy(2) : FIRST_PAUSE;
+            Duration bounded = pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+            pulls.put(name, new Running(Thread.ofVirtual().name("pull").start(() -> run(pod, name, bounded))));
+        }
+        return new Preparing(now.plus(FIRST_PAUSE));
+    }
+
+    private void run(Pod pod, String name, Duration pause) {
+        PodEvents events = node.events(pod);
+        Instant start = node.cluster().now();
+        events.normal("Pulling", "Pulling image \"%s\"".formatted(name));
+        Pull result = new Done();
+        try {
+            Optional<String> before = node.cri().image(name).map(CriClient.Image::id);
+            pullWithAny(name, PullSecrets.matching(secrets(pod), name));
+            CriClient.Image image = node.cri()
+                    .image(name)
+                    .orElseThrow(() -> new NodeException("the runtime does not list the image that it has pulled"));
+            if (!before.equals(Optional.of(image.id()))) {
+                pulled.add(image.id());
+            }
+            String time = Duration.between(start, node.cluster().now()).toMillis() / 1000.0 + "s";
+            events.normal(
+                    "Pulled",
+                    "Successfully pulled image \"%s\" in %s (%s including waiting). Image size: %d bytes."
+                            .formatted(name, time, time, image.size()));
+        } catch (RuntimeException e) {
+            events.warning("Failed", "Failed to pull image \"%s\": %s".formatted(name, e.getMessage()));
+            result = new Failed(
+                    String.valueOf(e.getMessage()), pause, node.cluster().now());
+        }
+        synchronized (this) {
+            pulls.put(name, result);
+        }
+        node.cluster().enqueue(Key.of(pod));
+    }
+
+    private List<Secret> secrets(Pod pod) {
+        List<Secret> found = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
+        for (LocalObjectReference reference : pod.getSpec().getImagePullSecrets()) {
+            String name = reference.getName();
+            if (name != null && !name.isEmpty()) {
+                node.cluster()
+                        .api()
+                        .get(Secret.class, pod.getMetadata().getNamespace(), name)
+                        .ifPresentOrElse(found::add, () -> missing.add(name));
+            }
+        }
+        if (!missing.isEmpty()) {
+            node.events(pod)
+                    .warning(
+                            "FailedToRetrieveImagePullSecret",
+                            "Unable to retrieve some image pull secrets (%s); attempting to pull the image may not succeed."
+                                    .formatted(String.join(", ", missing)));
+        }
+        return found;
+    }
+
+    /** Tries each of the credentials in turn. The pull is anonymous only if there are none. */
+    private void pullWithAny(String name, List<AuthConfig> credentials) {
+        if (credentials.isEmpty()) {
+            node.cri().pull(name, null);
+            return;
+        }
+        Set<String> errors = new LinkedHashSet<>();
+        for (AuthConfig each : credentials) {
+            try {
+                node.cri().pull(name, each);
+                return;
+            } catch (CriException e) {
+                errors.add(String.valueOf(e.getMessage()));
+            }
+        }
+        throw new NodeException(String.join(", ", errors));
+    }
+
+    synchronized void cancel() {
+        pulls.values().stream()
+                .filter(Running.class::isInstance)
+                .forEach(each -> ((Running) each).thread().interrupt());
+    }
+}

@@ -1,0 +1,227 @@
+package io.davit.cri.pods;
+
+import io.davit.cri.api.CriClient;
+import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.api.CriProto.ContainerConfig;
+import io.davit.cri.api.CriProto.LinuxContainerConfig;
+import io.davit.cri.api.CriProto.LinuxContainerResources;
+import io.davit.cri.api.CriProto.Mount;
+import io.davit.cri.api.CriProto.PodSandboxConfig;
+import io.davit.cri.api.CriProto.PortMapping;
+import io.davit.cri.linux.HostInfo;
+import io.davit.cri.linux.NodeException;
+import io.davit.cri.linux.ResolvConf;
+import io.davit.cri.volumes.PodVolumes;
+import io.davit.kubelet.access.PodContainers;
+import io.davit.kubelet.configuration.ContainerEnvironment;
+import io.davit.network.policy.DestinationPort;
+import io.davit.operator.runtime.match.PodRequests;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Builds the CRI configurations of a pod's sandbox and containers, and creates the files that they mount. */
+final class PodConfigs {
+
+    /** The annotation that holds the image name from the pod spec. */
+    static final String IMAGE = "davit.io/image";
+
+    private static final long CPU_PERIOD = 100_000;
+
+    private final Pod pod;
+    private final NodeContext node;
+    private final Path directory;
+    private final SecurityContextMapper security;
+
+    PodConfigs(Pod pod, NodeContext node) {
+        this.pod = pod;
+        this.node = node;
+        this.directory = node.directory().of(pod);
+        this.security =
+                new SecurityContextMapper(pod, node.settings().directory().resolve("seccomp"));
+    }
+
+    /** Returns the {@code PodSandboxConfig}. */
+    PodSandboxConfig sandbox(int attempt) {
+        ObjectMeta meta = pod.getMetadata();
+        PodDnsSettings names = new PodDnsSettings(pod);
+        ResolvConf resolver = names.resolver(
+                node.network().dnsAddress(), ResolvConf.read(node.settings().resolvConf()));
+        Map<String, String> labels = new TreeMap<>(meta.getLabels());
+        labels.putAll(Owner.of(pod).labels());
+        var config = PodSandboxConfig.newBuilder()
+                .setHostname(names.hostname())
+                .setLogDirectory(PodLogs.directory(Owner.of(pod)).toString())
+                .putAllLabels(labels)
+                .putAllAnnotations(meta.getAnnotations())
+                .putAllLabels(node.sandboxLabels());
+        config.getMetadataBuilder()
+                .setName(meta.getName())
+                .setUid(meta.getUid())
+                .setNamespace(meta.getNamespace())
+                .setAttempt(attempt);
+        config.getDnsConfigBuilder()
+                .addAllServers(resolver.servers())
+                .addAllSearches(resolver.searches())
+                .addAllOptions(resolver.options());
+        config.getLinuxBuilder()
+                .setCgroupParent(node.cgroupParent())
+                .setSecurityContext(security.ofSandbox())
+                .putAllSysctls(security.sysctls());
+        DestinationPort.declared(pod)
+                .filter(port -> port.getHostPort() != null)
+                .forEach(port -> config.addPortMappings(mapping(port)));
+        return config.build();
+    }
+
+    /** Returns the {@code ContainerConfig}. */
+    ContainerConfig container(Container container, int attempt, CriClient.Image image, PodVolumes volumes) {
+        ContainerEnvironment environment = ContainerEnvironment.of(
+                node.cluster().api(), pod, container, node.network().state().services(), node.allocatable());
+        Map<String, String> labels = new TreeMap<>(Owner.of(pod).labels());
+        labels.put("io.kubernetes.container.name", container.getName());
+        var linux = LinuxContainerConfig.newBuilder()
+                .setResources(resources(container))
+                .setSecurityContext(security.of(container, image, target(container)));
+        var config = ContainerConfig.newBuilder()
+                .addAllCommand(
+                        container.getCommand().stream().map(environment::expand).toList())
+                .addAllArgs(
+                        container.getArgs().stream().map(environment::expand).toList())
+                .setWorkingDir(Objects.requireNonNullElse(container.getWorkingDir(), ""))
+                .putAllLabels(labels)
+                .putAnnotations(IMAGE, container.getImage())
+                .setLogPath(container.getName() + "/" + attempt + ".log")
+                .setStdin(Boolean.TRUE.equals(container.getStdin()))
+                .setStdinOnce(Boolean.TRUE.equals(container.getStdinOnce()))
+                .setTty(Boolean.TRUE.equals(container.getTty()))
+                .setLinux(linux);
+        config.getMetadataBuilder().setName(container.getName()).setAttempt(attempt);
+        config.getImageBuilder().setImage(image.id());
+        environment
+                .variables()
+                .forEach((name, value) -> config.addEnvsBuilder().setKey(name).setValue(value));
+        mounts(container, attempt, environment, volumes).forEach(config::addMounts);
+        return config.build();
+    }
+
+    /** Returns the termination message file of a container instance. */
+    static Path terminationLog(Path podDirectory, String container, int attempt) {
+        return podDirectory.resolve("containers").resolve(container).resolve(attempt + ".message");
+    }
+
+    private List<Mount.Builder> mounts(
+            Container container, int attempt, ContainerEnvironment environment, PodVolumes volumes) {
+        Map<String, Mount.Builder> mounts = new LinkedHashMap<>();
+        for (VolumeMount mount : container.getVolumeMounts()) {
+            if ("Enabled".equals(mount.getRecursiveReadOnly())) {
+                throw new NodeException("recursiveReadOnly: Enabled is not supported by this node");
+            }
+            String subPath = mount.getSubPathExpr() != null
+                    ? environment.expand(mount.getSubPathExpr())
+                    : Objects.requireNonNullElse(mount.getSubPath(), "");
+            if (subPath.startsWith("/") || List.of(subPath.split("/")).contains("..")) {
+                throw new NodeException("subPath \"" + subPath + "\" must be a relative path without '..'");
+            }
+            PodVolumes.Source source =
+                    volumes.source(pod, mount.getName(), subPath, container.getName() + "/" + mounts.size());
+            String path = mount.getMountPath().startsWith("/") ? mount.getMountPath() : "/" + mount.getMountPath();
+            int propagation =
+                    List.of("HostToContainer", "Bidirectional").indexOf(String.valueOf(mount.getMountPropagation()))
+                            + 1;
+            mounts.put(
+                    path,
+                    mount(path, source.path(), source.readOnly() || Boolean.TRUE.equals(mount.getReadOnly()))
+                            .setPropagation(propagation));
+        }
+        try {
+            Files.createDirectories(PodLogs.directory(Owner.of(pod)).resolve(container.getName()));
+            Path message = terminationLog(directory, container.getName(), attempt);
+            Files.createDirectories(message.getParent());
+            Files.setAttribute(Files.writeString(message, ""), "unix:mode", 0666);
+            if (container.getTerminationMessagePath() != null) {
+                mounts.putIfAbsent(
+                        container.getTerminationMessagePath(),
+                        mount(container.getTerminationMessagePath(), message, false));
+            }
+            Path hosts = message.resolveSibling("hosts");
+            Files.setAttribute(
+                    Files.writeString(
+                            hosts, new PodDnsSettings(pod).hosts(pod.getStatus().getPodIP())),
+                    "unix:mode",
+                    0644);
+            mounts.putIfAbsent("/etc/hosts", mount("/etc/hosts", hosts, false));
+        } catch (IOException e) {
+            throw NodeException.of("cannot create the container's files", e);
+        }
+        return List.copyOf(mounts.values());
+    }
+
+    private static Mount.Builder mount(String inside, Path outside, boolean readOnly) {
+        return Mount.newBuilder()
+                .setContainerPath(inside)
+                .setHostPath(outside.toString())
+                .setReadonly(readOnly);
+    }
+
+    private static PortMapping.Builder mapping(ContainerPort port) {
+        return PortMapping.newBuilder()
+                .setProtocol(List.of("TCP", "UDP", "SCTP").indexOf(DestinationPort.protocol(port)))
+                .setContainerPort(port.getContainerPort())
+                .setHostPort(port.getHostPort())
+                .setHostIp(Objects.requireNonNullElse(port.getHostIP(), ""));
+    }
+
+    /** Returns the target container of an ephemeral container. */
+    private String target(Container container) {
+        return pod.getSpec().getEphemeralContainers().stream()
+                .filter(each -> each.getName().equals(container.getName()) && each.getTargetContainerName() != null)
+                .flatMap(each -> PodContainers.status(pod, each.getTargetContainerName()).stream())
+                .flatMap(status -> Stream.ofNullable(status.getContainerID()))
+                .map(CriRuntime::bare)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Returns the {@code LinuxContainerResources}. Pod-level limits apply to each container that has none. */
+    LinuxContainerResources.Builder resources(Container container) {
+        ResourceRequirements own = Objects.requireNonNullElseGet(container.getResources(), ResourceRequirements::new);
+        Map<String, Long> requests = PodRequests.amounts(own.getRequests());
+        Map<String, Long> limits = new HashMap<>(PodRequests.amounts(
+                pod.getSpec().getResources() == null
+                        ? null
+                        : pod.getSpec().getResources().getLimits()));
+        limits.putAll(PodRequests.amounts(own.getLimits()));
+        long milliCores = limits.getOrDefault(PodRequests.CPU, 0L);
+        long memory = limits.getOrDefault(PodRequests.MEMORY, 0L);
+        return LinuxContainerResources.newBuilder()
+                .setCpuPeriod(CPU_PERIOD)
+                .setCpuQuota(milliCores == 0 ? 0 : Math.max(1_000, milliCores * CPU_PERIOD / 1_000))
+                .setCpuShares(Math.clamp(requests.getOrDefault(PodRequests.CPU, 0L) * 1024 / 1_000, 2, 262_144))
+                .setMemoryLimitInBytes(memory)
+                .setOomScoreAdj(oomScore(requests.getOrDefault(PodRequests.MEMORY, 0L)))
+                .setMemorySwapLimitInBytes(memory); // no swap
+    }
+
+    /** Returns the OOM score adjustment: the smaller a container's memory request, the sooner the kernel kills it. */
+    private long oomScore(long requested) {
+        return switch (String.valueOf(pod.getStatus().getQosClass())) {
+            case "Guaranteed" -> -997;
+            case "BestEffort" -> 1_000;
+            default -> Math.clamp(1_000 - 1_000 * requested / HostInfo.memory(), 3, 999);
+        };
+    }
+}

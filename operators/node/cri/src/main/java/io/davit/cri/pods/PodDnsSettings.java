@@ -1,0 +1,125 @@
+package io.davit.cri.pods;
+
+import io.davit.cri.linux.HostInfo;
+import io.davit.cri.linux.ResolvConf;
+import io.davit.network.state.IpAddresses;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodDNSConfig;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Builds a pod's host name, hosts file and resolver configuration.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/">DNS for Services and Pods</a>
+ */
+record PodDnsSettings(Pod pod) {
+
+    private static final String DOMAIN = "cluster.local";
+    private static final int LONGEST = 63;
+    private static final int MOST_SERVERS = 3;
+
+    /** Returns the host name; empty for a {@code hostNetwork} pod, which uses the node's. */
+    String hostname() {
+        if (IpAddresses.sharesNodesNetwork(pod)) {
+            return "";
+        }
+        return Boolean.TRUE.equals(pod.getSpec().getSetHostnameAsFQDN())
+                ? qualified().orElse(shortName())
+                : shortName();
+    }
+
+    String hosts(String address) {
+        StringBuilder hosts = new StringBuilder();
+        if (IpAddresses.sharesNodesNetwork(pod)) {
+            hosts.append("# Kubernetes-managed hosts file (host network).\n")
+                    .append(HostInfo.text("/etc/hosts"))
+                    .append('\n');
+        } else {
+            hosts.append("""
+                    # Kubernetes-managed hosts file.
+                    127.0.0.1\tlocalhost
+                    ::1\tlocalhost ip6-localhost ip6-loopback
+                    fe00::0\tip6-localnet
+                    fe00::0\tip6-mcastprefix
+                    fe00::1\tip6-allnodes
+                    fe00::2\tip6-allrouters
+                    """);
+            hosts.append(address)
+                    .append('\t')
+                    .append(qualified().map(name -> name + "\t").orElse(""))
+                    .append(shortName())
+                    .append('\n');
+        }
+        if (!pod.getSpec().getHostAliases().isEmpty()) {
+            hosts.append("\n# Entries added by HostAliases.\n");
+        }
+        pod.getSpec()
+                .getHostAliases()
+                .forEach(alias -> hosts.append(alias.getIp())
+                        .append('\t')
+                        .append(String.join("\t", alias.getHostnames()))
+                        .append('\n'));
+        return hosts.toString();
+    }
+
+    /** @param server the cluster's DNS server on this node */
+    ResolvConf resolver(String server, ResolvConf node) {
+        String policy = Objects.requireNonNullElse(pod.getSpec().getDnsPolicy(), "ClusterFirst");
+        ResolvConf base;
+        if (policy.equals("None")) {
+            base = ResolvConf.EMPTY;
+        } else if (policy.equals("Default") || (policy.equals("ClusterFirst") && IpAddresses.sharesNodesNetwork(pod))) {
+            base = IpAddresses.sharesNodesNetwork(pod) ? node : reachable(node, server);
+        } else {
+            List<String> own = List.of(pod.getMetadata().getNamespace() + ".svc." + DOMAIN, "svc." + DOMAIN, DOMAIN);
+            base = new ResolvConf(List.of(server), joined(own, node.searches()), List.of("ndots:5"));
+        }
+        PodDNSConfig more = Objects.requireNonNullElseGet(pod.getSpec().getDnsConfig(), PodDNSConfig::new);
+        Map<String, String> options = new LinkedHashMap<>();
+        base.options().forEach(option -> options.put(option.split(":")[0], option));
+        more.getOptions()
+                .forEach(option -> options.put(
+                        option.getName(),
+                        option.getName() + (option.getValue() == null ? "" : ":" + option.getValue())));
+        return new ResolvConf(
+                joined(base.servers(), more.getNameservers()).stream()
+                        .limit(MOST_SERVERS)
+                        .toList(),
+                joined(base.searches(), more.getSearches()),
+                List.copyOf(options.values()));
+    }
+
+    /**
+     * Replaces loopback resolvers, such as systemd-resolved, which a pod cannot reach, with the node's DNS server,
+     * which forwards to them.
+     */
+    private static ResolvConf reachable(ResolvConf node, String server) {
+        return new ResolvConf(
+                node.servers().stream()
+                        .map(each -> each.startsWith("127.") ? server : each)
+                        .toList(),
+                node.searches(),
+                node.options());
+    }
+
+    private String shortName() {
+        String name = Objects.requireNonNullElse(
+                pod.getSpec().getHostname(), pod.getMetadata().getName());
+        return name.length() <= LONGEST ? name : name.substring(0, LONGEST).replaceAll("[-.]+$", "");
+    }
+
+    private Optional<String> qualified() {
+        return Optional.ofNullable(pod.getSpec().getSubdomain())
+                .map(subdomain -> String.join(
+                        ".", shortName(), subdomain, pod.getMetadata().getNamespace(), "svc", DOMAIN));
+    }
+
+    private static List<String> joined(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
+}

@@ -1,0 +1,91 @@
+package io.davit.cri.pods;
+
+import io.davit.cri.api.CriClient;
+import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.api.CriException;
+import io.davit.cri.linux.NodeException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls the runtime and reports the pods that changed, like kubelet's pod lifecycle event generator (PLEG). containerd
+ * 1.x has no container events.
+ */
+final class PodLifecycleEventGenerator {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PodLifecycleEventGenerator.class);
+    private static final Duration USUAL = Duration.ofSeconds(1);
+    private static final Duration FAST = Duration.ofMillis(100);
+    private static final int FAST_ROUNDS = 10;
+
+    private final CriClient cri;
+    private final Consumer<Owner> changed;
+    private final Runnable recovered;
+    private final Semaphore hurry = new Semaphore(0);
+    private Map<Owner, Set<Object>> last = Map.of();
+    private boolean failing;
+
+    /**
+     * @param recovered called when the runtime becomes available again
+     */
+    PodLifecycleEventGenerator(CriClient cri, Consumer<Owner> changed, Runnable recovered) {
+        this.cri = cri;
+        this.changed = changed;
+        this.recovered = recovered;
+    }
+
+    /** Polls faster for a second, because a container that just started may exit immediately. */
+    void hurry() {
+        hurry.release();
+    }
+
+    /** Polls until the thread is interrupted. */
+    void run() throws InterruptedException {
+        for (int fast = 0; ; ) {
+            compare();
+            if (fast > 0) {
+                Thread.sleep(FAST);
+                fast = hurry.drainPermits() > 0 ? FAST_ROUNDS : fast - 1;
+            } else if (hurry.tryAcquire(USUAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                fast = FAST_ROUNDS;
+            }
+        }
+    }
+
+    private void compare() {
+        Map<Owner, Set<Object>> now = new HashMap<>();
+        try {
+            cri.sandboxes("")
+                    .forEach(each -> now.computeIfAbsent(each.owner(), any -> new HashSet<>())
+                            .add(each));
+            cri.containers("")
+                    .forEach(each -> now.computeIfAbsent(each.owner(), any -> new HashSet<>())
+                            .add(each));
+        } catch (CriException | NodeException e) {
+            if (!failing && !Thread.currentThread().isInterrupted()) {
+                LOG.warn("The container runtime is not responding: {}", e.getMessage());
+            }
+            failing = true;
+            return;
+        }
+        Stream.concat(now.keySet().stream(), last.keySet().stream())
+                .distinct()
+                .filter(owner -> !Objects.equals(now.get(owner), last.get(owner)))
+                .forEach(changed);
+        last = now;
+        if (failing) {
+            failing = false;
+            recovered.run();
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.davit.cri.pods;
+
+import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.linux.Mounts;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The standard locations of container logs, where logging agents look for them.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/cluster-administration/logging/#log-location-node">Log locations</a>
+ */
+final class PodLogs {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PodLogs.class);
+    private static final Path PODS = Path.of("/var/log/pods");
+    private static final Path LINKS = Path.of("/var/log/containers");
+    private static final int MAX_LINK_NAME = 255 - ".log".length();
+
+    private PodLogs() {}
+
+    static Path directory(Owner owner) {
+        return PODS.resolve(owner.directoryName());
+    }
+
+    /** Links a log from {@code /var/log/containers}. The container runs even if that fails. */
+    static void link(Owner owner, String container, String id, int attempt) {
+        String name = "%s_%s_%s-%s".formatted(owner.pod().name(), owner.pod().namespace(), container, id);
+        Path link = LINKS.resolve(name.substring(0, Math.min(name.length(), MAX_LINK_NAME)) + ".log");
+        try {
+            Files.createDirectories(LINKS);
+            Files.deleteIfExists(link);
+            Files.createSymbolicLink(link, directory(owner).resolve(container).resolve(attempt + ".log"));
+        } catch (IOException e) {
+            LOG.warn("Cannot create {}: {}", link, e.toString());
+        }
+    }
+
+    /** Removes the log of one container instance. */
+    static void remove(Path log) {
+        unlink(log);
+        new CriLogFile(log).delete();
+    }
+
+    /** Removes all logs of a pod. */
+    static void removeAll(Owner owner) throws IOException {
+        unlink(directory(owner));
+        Mounts.remove(directory(owner));
+    }
+
+    private static void unlink(Path target) {
+        for (File link : Objects.requireNonNullElse(LINKS.toFile().listFiles(), new File[0])) {
+            try {
+                if (Files.readSymbolicLink(link.toPath()).startsWith(target)) {
+                    Files.delete(link.toPath());
+                }
+            } catch (IOException e) {
+                LOG.trace("{} is not a link, or was removed with another pod", link);
+            }
+        }
+    }
+}

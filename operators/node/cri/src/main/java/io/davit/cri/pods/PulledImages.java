@@ -1,0 +1,85 @@
+package io.davit.cri.pods;
+
+import io.davit.cri.api.CriClient;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks the images that the agent pulled, with one marker file each. Only these are garbage collected, because a
+ * loaded image may exist nowhere else.
+ */
+final class PulledImages {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PulledImages.class);
+    private static final double HIGH = 0.85;
+    private static final double LOW = 0.80;
+    private static final Duration MINIMUM_AGE = Duration.ofMinutes(2);
+
+    private final Path directory;
+    private final CriClient cri;
+
+    PulledImages(Path directory, CriClient cri) {
+        this.directory = directory;
+        this.cri = cri;
+    }
+
+    void add(String id) {
+        try {
+            Files.writeString(Files.createDirectories(directory).resolve(id), "");
+        } catch (IOException e) {
+            LOG.warn("The image {} will not be garbage collected: {}", id, e.toString());
+        }
+    }
+
+    /** Removes unused images, oldest first, when the image file system is 85% full, until it is 80% full. */
+    void collect(Instant now) throws IOException {
+        if (Files.isDirectory(directory)) {
+            FileStore disk = Files.getFileStore(cri.imageDirectory());
+            long used = disk.getTotalSpace() - disk.getUsableSpace();
+            if (used >= HIGH * disk.getTotalSpace()) {
+                free(used - (long) (LOW * disk.getTotalSpace()), now);
+            }
+        }
+    }
+
+    synchronized void free(long bytes, Instant now) throws IOException {
+        Set<String> inUse = cri.containers("").stream()
+                .map(CriClient.ContainerItem::imageId)
+                .collect(Collectors.toSet());
+        for (CriClient.Image image : unused(cri.images(), inUse, bytes, now)) {
+            LOG.info("Removing image {} to free {} bytes", image.names(), image.size());
+            cri.removeImage(image.id());
+            Files.delete(directory.resolve(image.id()));
+        }
+    }
+
+    /** Returns the images to remove to free the given number of bytes. */
+    List<CriClient.Image> unused(List<CriClient.Image> all, Set<String> inUse, long bytes, Instant now) {
+        ToLongFunction<CriClient.Image> pulledAt =
+                image -> directory.resolve(image.id()).toFile().lastModified();
+        List<CriClient.Image> chosen = new ArrayList<>();
+        long missing = bytes;
+        for (CriClient.Image image :
+                all.stream().sorted(Comparator.comparingLong(pulledAt)).toList()) {
+            long at = pulledAt.applyAsLong(image);
+            boolean used = inUse.contains(image.id()) || image.names().stream().anyMatch(inUse::contains);
+            if (missing > 0 && !used && at > 0 && at < now.minus(MINIMUM_AGE).toEpochMilli()) {
+                chosen.add(image);
+                missing -= image.size();
+            }
+        }
+        return chosen;
+    }
+}

@@ -1,0 +1,182 @@
+package io.davit.cri.pods;
+
+import io.davit.cri.api.CriException;
+import io.davit.kubelet.ContainerRuntime;
+import io.davit.operator.cache.Key;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.LifecycleHandler;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Probe;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The background tasks of one container instance: probing it and stopping it. */
+final class RunningContainer implements Prober.Listener, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunningContainer.class);
+    private static final long SHORTEST_GRACE = 2;
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    private final NodeContext node;
+    private final Pod pod;
+    private final Container container;
+    private final String id;
+    private final HandlerRunner handlerRunner;
+    private final List<Thread> stopping = new ArrayList<>();
+    private @Nullable Prober probes;
+    private volatile @Nullable Thread preStop;
+    private volatile boolean postStartFailed;
+    private Instant deadline = Instant.MAX;
+
+    RunningContainer(NodeContext node, Pod pod, Container container, String id) {
+        this.node = node;
+        this.pod = pod;
+        this.container = container;
+        this.id = id;
+        this.handlerRunner = new HandlerRunner(
+                node.cri(),
+                container,
+                id,
+                Objects.requireNonNullElse(pod.getStatus().getPodIP(), ""));
+    }
+
+    /** Returns the container's state. The first call starts the probes. */
+    synchronized ContainerRuntime.Running state(ContainerStatus reported) {
+        if (probes == null) {
+            probes = new Prober(container, reported, handlerRunner, this, node.cluster()::now);
+        }
+        boolean finishes =
+                pod.getSpec().getInitContainers().contains(container) && !"Always".equals(container.getRestartPolicy());
+        return new ContainerRuntime.Running(
+                probes.isStarted(),
+                probes.isReady() && !finishes && !postStartFailed,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Runs the {@code postStart} hook and waits for it. The container is stopped if the hook fails. */
+    void postStart() throws InterruptedException {
+        LifecycleHandler hook = container.getLifecycle() == null
+                ? null
+                : container.getLifecycle().getPostStart();
+        if (hook != null && !handlerRunner.hook(hook, Duration.ofMinutes(10))) {
+            node.events(pod).warning("FailedPostStartHook", "PostStartHook failed");
+            postStartFailed = true;
+            restart("FailedPostStartHook", null);
+        }
+    }
+
+    /** Stops the container while its pod keeps running. */
+    synchronized void restart(String message, @Nullable Long graceSeconds) {
+        if (stopping.isEmpty()) {
+            long grace = graceSeconds != null
+                    ? graceSeconds
+                    : Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L);
+            stop(message, node.cluster().now().plusSeconds(grace));
+        }
+    }
+
+    /**
+     * Starts stopping the container, unless it is already stopping with the same or an earlier deadline. The pod is
+     * requeued when it exits.
+     */
+    synchronized void stop(String message, Instant by) {
+        if (by.isBefore(deadline)) {
+            deadline = by;
+            Thread hook = preStop(message, by);
+            stopping.add(Thread.ofVirtual().name("stop-container").start(() -> terminate(hook, by)));
+        }
+    }
+
+    /** Starts the {@code preStop} hook unless it was started before, and returns its thread. */
+    synchronized Thread preStop(String message, Instant by) {
+        if (preStop == null) {
+            node.events(pod).normal("Killing", message);
+            preStop = Thread.ofVirtual().name("pre-stop").start(() -> runPreStop(by));
+            stopping.add(preStop);
+        }
+        return preStop;
+    }
+
+    private void runPreStop(Instant by) {
+        LifecycleHandler hook = container.getLifecycle() == null
+                ? null
+                : container.getLifecycle().getPreStop();
+        try {
+            if (hook != null
+                    && left(by) > 0
+                    && !handlerRunner.hook(hook, Duration.ofSeconds(left(by)))
+                    && !Thread.interrupted()) {
+                node.events(pod).warning("FailedPreStopHook", "PreStopHook failed");
+            }
+        } catch (InterruptedException e) {
+            LOG.trace("The preStop hook was canceled");
+        }
+    }
+
+    private void terminate(Thread hook, Instant by) {
+        try {
+            var _ = hook.join(Duration.between(node.cluster().now(), by));
+            while (!signal(by)) {
+                Thread.sleep(RETRY);
+            }
+            changed();
+        } catch (InterruptedException e) {
+            LOG.trace("The container has terminated, or the agent is stopping");
+        }
+    }
+
+    private boolean signal(Instant by) {
+        try {
+            node.cri().stopContainer(id, Math.max(SHORTEST_GRACE, left(by)));
+            return true;
+        } catch (CriException e) {
+            LOG.debug("Container {} of {} was not stopped: {}", container.getName(), Key.of(pod), e.getMessage());
+            return false;
+        }
+    }
+
+    private long left(Instant by) {
+        return Math.ceilDiv(Duration.between(node.cluster().now(), by).toMillis(), 1_000);
+    }
+
+    @Override
+    public void warn(String reason, String message) {
+        node.events(pod).warning(reason, message);
+    }
+
+    @Override
+    public boolean isTerminating() {
+        return preStop != null;
+    }
+
+    @Override
+    public void changed() {
+        node.cluster().enqueue(Key.of(pod));
+    }
+
+    @Override
+    public void unhealthy(String name, Probe probe) {
+        String then = "Never".equals(pod.getSpec().getRestartPolicy()) ? "" : ", will be restarted";
+        restart(
+                "Container %s failed %s probe%s".formatted(container.getName(), name, then),
+                probe.getTerminationGracePeriodSeconds());
+        changed();
+    }
+
+    @Override
+    public synchronized void close() {
+        stopping.forEach(Thread::interrupt);
+        if (probes != null) {
+            probes.close();
+        }
+    }
+}

@@ -1,0 +1,399 @@
+package io.davit.cri.pods;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.cri.api.CriClient;
+import io.davit.cri.api.CriClient.ContainerDetails;
+import io.davit.cri.api.CriClient.ContainerItem;
+import io.davit.cri.api.CriClient.Phase;
+import io.davit.cri.api.CriClient.SandboxItem;
+import io.davit.cri.api.CriException;
+import io.davit.cri.linux.NodeException;
+import io.davit.cri.volumes.PodVolumes;
+import io.davit.cri.volumes.VolumeSourceCache;
+import io.davit.kubelet.ContainerRuntime.Ended;
+import io.davit.kubelet.ContainerRuntime.Prepared;
+import io.davit.kubelet.ContainerRuntime.Sandbox;
+import io.davit.kubelet.ContainerRuntime.Start;
+import io.davit.kubelet.ContainerRuntime.StartFailed;
+import io.davit.kubelet.ContainerRuntime.Started;
+import io.davit.kubelet.ContainerRuntime.State;
+import io.davit.kubelet.ContainerRuntime.Unprepared;
+import io.davit.network.state.IpAddresses;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.node.v1.RuntimeClass;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One pod on the runtime. Each step first reads the runtime's state, so it can be repeated after a crash of either side
+ * and nothing needs to be persisted.
+ */
+final class RunningPod implements AutoCloseable {
+
+    /** Keeps the current container instance, and the previous one for {@code kubectl logs --previous}. */
+    private static final int KEPT_RUNS = 2;
+
+    private static final int LONGEST_MESSAGE = 4096;
+    private static final int LONGEST_MESSAGES_OF_POD = 12 * 1024;
+    private static final int KILLED = 137;
+
+    private final NodeContext node;
+    private final CriClient cri;
+    private final String scheme;
+    private final PodVolumes volumes;
+    private final ImagePuller pulls;
+    private final Map<String, RunningContainer> running = new ConcurrentHashMap<>();
+
+    /** The last seen state of the pod, once its volumes are set up. */
+    private volatile @Nullable Pod mounted;
+
+    private @Nullable SandboxItem sandbox;
+    private List<SandboxItem> sandboxes = List.of();
+    private List<ContainerItem> containers = List.of();
+
+    /** The reasons and messages of Events that are not recorded yet. */
+    private final Queue<Map.Entry<String, String>> starts = new ArrayDeque<>();
+
+    /** The status of just-started containers by ID, which saves a runtime call in the sync that follows immediately. */
+    private final Map<String, ContainerDetails> justStarted = new HashMap<>();
+
+    private boolean isNew;
+
+    /**
+     * @param scheme the prefix of container IDs in a status, such as {@code containerd://}
+     * @param isNew whether the pod is known to have no state on the node
+     */
+    RunningPod(NodeContext node, PulledImages pulled, String scheme, boolean isNew) {
+        this.isNew = isNew;
+        this.node = node;
+        this.cri = node.cri();
+        this.scheme = scheme;
+        this.volumes = new PodVolumes(node.cluster().api(), node.directory(), node.allocatable());
+        this.pulls = new ImagePuller(node, pulled);
+    }
+
+    /**
+     * Sets up the volumes, then the sandbox. The token takes two requests, so it is fetched while the sandbox starts;
+     * no container runs without it.
+     */
+    Sandbox sandbox(Pod pod) {
+        if (mounted != null) {
+            mounted = pod;
+            return readySandbox(pod);
+        }
+        Instant now = node.cluster().now();
+        Optional<Sandbox> failed = failedMount(() -> volumes.setUpOwn(pod, now));
+        if (failed.isPresent()) {
+            return failed.get();
+        }
+        CompletableFuture<Optional<Sandbox>> rest = CompletableFuture.supplyAsync(
+                () -> failedMount(() -> volumes.setUp(pod, now)),
+                Thread.ofVirtual().name("mount")::start);
+        Sandbox ready;
+        try {
+            ready = readySandbox(pod);
+        } finally {
+            failed = rest.join();
+        }
+        mounted = failed.isEmpty() ? pod : null;
+        return failed.orElse(ready);
+    }
+
+    private static Optional<Sandbox> failedMount(Runnable mount) {
+        try {
+            mount.run();
+            return Optional.empty();
+        } catch (NodeException e) {
+            return Optional.of(new Unprepared("FailedMount", String.valueOf(e.getMessage())));
+        }
+    }
+
+    private Sandbox readySandbox(Pod pod) {
+        String uid = pod.getMetadata().getUid();
+        sandboxes = isNew && pod.getStatus().getPodIP() == null ? List.of() : cri.sandboxes(uid);
+        isNew = false;
+        containers = sandboxes.isEmpty() ? List.of() : cri.containers(uid);
+        Optional<String> present = sandboxes.isEmpty() || !sandboxes.getLast().ready()
+                ? Optional.empty()
+                : address(pod, sandboxes.getLast());
+        if (present.isPresent()) {
+            return prepared(pod, sandboxes.getLast(), present.get());
+        }
+        Optional<String> problem = node.network().problem();
+        if (problem.isPresent()) {
+            return new Unprepared("NetworkNotReady", "network is not ready: " + problem.get());
+        }
+        try {
+            SandboxItem created = createSandbox(pod);
+            return prepared(
+                    pod, created, address(pod, created).orElseThrow(() -> new NodeException("it has no address")));
+        } catch (CriException | NodeException e) {
+            return new Unprepared("FailedCreatePodSandBox", "Failed to create pod sandbox: " + e.getMessage());
+        }
+    }
+
+    private Sandbox prepared(Pod pod, SandboxItem current, String address) {
+        sandbox = current;
+        node.network().admit(pod, address);
+        return new Prepared(address);
+    }
+
+    private Optional<String> address(Pod pod, SandboxItem of) {
+        return Optional.of(IpAddresses.sharesNodesNetwork(pod) ? node.settings().address() : cri.address(of.id()))
+                .filter(text -> !text.isEmpty());
+    }
+
+    private SandboxItem createSandbox(Pod pod) {
+        if (!sandboxes.isEmpty()) {
+            node.events(pod).normal("SandboxChanged", "Pod sandbox changed, it will be killed and re-created.");
+            sandboxes.forEach(old -> cri.stopSandbox(old.id()));
+        }
+        int attempt = sandboxes.isEmpty() ? 0 : sandboxes.getLast().attempt() + 1;
+        String id = cri.runSandbox(new PodConfigs(pod, node).sandbox(attempt), handler(pod));
+        return new SandboxItem(id, CriClient.Owner.of(pod), attempt, true, Map.of());
+    }
+
+    private String handler(Pod pod) {
+        String name = pod.getSpec().getRuntimeClassName();
+        return name == null
+                ? ""
+                : node.cluster()
+                        .api()
+                        .get(RuntimeClass.class, null, name)
+                        .orElseThrow(() -> new NodeException("RuntimeClass \"" + name + "\" not found"))
+                        .getHandler();
+    }
+
+    boolean isInSandbox(String id) {
+        return containers.stream().anyMatch(each -> each.id().equals(id) && isInSandbox(each));
+    }
+
+    private boolean isInSandbox(ContainerItem container) {
+        return sandbox != null && container.sandbox().equals(sandbox.id());
+    }
+
+    Start start(Pod pod, Container container, int attempt, Instant now) {
+        ContainerItem unreported = runs(container).stream()
+                .filter(each -> each.attempt() >= attempt)
+                .findFirst()
+                .orElse(null);
+        ContainerDetails details =
+                unreported == null ? null : cri.container(unreported.id()).orElse(null);
+        if (unreported != null && details != null) {
+            if (details.phase() == Phase.CREATED && isInSandbox(unreported)) {
+                return run(pod, container, unreported.id());
+            }
+            if (!wasInterrupted(details)) {
+                return started(unreported.id(), details);
+            }
+            cri.removeContainer(unreported.id());
+        }
+        return pulls.with(pod, container, now, starts::add, image -> create(pod, container, attempt, image));
+    }
+
+    void recordStarts(Pod pod) {
+        justStarted.clear();
+        for (var event = starts.poll(); event != null; event = starts.poll()) {
+            node.events(pod).normal(event.getKey(), event.getValue());
+        }
+    }
+
+    /**
+     * Returns whether the container never ran because the agent, the runtime or its sandbox stopped during its start.
+     */
+    private static boolean wasInterrupted(ContainerDetails details) {
+        return details.started().equals(Instant.EPOCH)
+                && details.phase() != Phase.RUNNING
+                && (!details.reason().equals("StartError") || details.message().contains("context canceled"));
+    }
+
+    private Start create(Pod pod, Container container, int attempt, CriClient.Image image) {
+        SandboxItem current = Objects.requireNonNull(sandbox, "the agent asks for the sandbox first");
+        PodConfigs configs = new PodConfigs(pod, node);
+        String id;
+        try {
+            id = cri.createContainer(
+                    current.id(),
+                    configs.container(container, attempt, image, volumes),
+                    configs.sandbox(current.attempt()));
+        } catch (NodeException e) {
+            return new StartFailed("CreateContainerConfigError", String.valueOf(e.getMessage()));
+        } catch (CriException e) {
+            if (e.isUnavailable()) {
+                throw e;
+            }
+            return new StartFailed("CreateContainerError", String.valueOf(e.getMessage()));
+        }
+        PodLogs.link(CriClient.Owner.of(pod), container.getName(), id, attempt);
+        starts.add(Map.entry("Created", "Container created"));
+        Start start = run(pod, container, id);
+        removeOldRuns(pod, container);
+        return start;
+    }
+
+    private Start run(Pod pod, Container container, String id) {
+        try {
+            cri.startContainer(id);
+            starts.add(Map.entry("Started", "Container started"));
+            if (container.getLifecycle() != null) {
+                recordStarts(pod); // a hook may take minutes
+            }
+            running(pod, container, id).postStart();
+        } catch (CriException e) {
+            if (e.isUnavailable()) {
+                throw e;
+            }
+            if (cri.container(id)
+                    .filter(details -> details.phase() == Phase.CREATED)
+                    .isPresent()) {
+                return new StartFailed("RunContainerError", String.valueOf(e.getMessage()));
+            }
+            recordStarts(pod);
+            node.events(pod).warning("Failed", "Error: " + e.getMessage()); // it has terminated with StartError
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return started(id, cri.container(id).orElseThrow(() -> new NodeException("container " + id + " has vanished")));
+    }
+
+    private Started started(String id, ContainerDetails details) {
+        justStarted.put(id, details);
+        return new Started(
+                scheme + id,
+                details.imageId(),
+                details.started().equals(Instant.EPOCH) ? details.created() : details.started());
+    }
+
+    /** Removes old container instances after a new one was created. */
+    private void removeOldRuns(Pod pod, Container container) {
+        List<ContainerItem> before = runs(container);
+        for (ContainerItem old : before.subList(0, Math.max(0, before.size() - (KEPT_RUNS - 1)))) {
+            Optional<ContainerDetails> details = cri.container(old.id());
+            cri.removeContainer(old.id());
+            details.ifPresent(found -> PodLogs.remove(found.log()));
+            var _ = PodConfigs.terminationLog(node.directory().of(pod), old.name(), old.attempt())
+                    .toFile()
+                    .delete();
+        }
+        sandboxes.stream()
+                .filter(old -> !old.equals(sandbox)
+                        && containers.stream().noneMatch(each -> each.sandbox().equals(old.id())))
+                .forEach(old -> cri.removeSandbox(old.id()));
+    }
+
+    private List<ContainerItem> runs(Container container) {
+        return containers.stream()
+                .filter(each -> each.name().equals(container.getName()))
+                .toList();
+    }
+
+    State look(Pod pod, Container container, ContainerStatus reported, Instant now) {
+        String id = CriRuntime.bare(reported.getContainerID());
+        ContainerDetails details = Optional.ofNullable(justStarted.remove(id))
+                .or(() -> cri.container(id))
+                .orElse(null);
+        if (details == null || details.phase() == Phase.EXITED) {
+            return ended(pod, container, id, details, now);
+        }
+        RunningContainer run = running(pod, container, id);
+        if (details.phase() == Phase.UNKNOWN) {
+            run.restart("Container is in 'unknown' state, try killing it before restart", 0L);
+        } else if (!container.getImage().equals(details.annotations().get(PodConfigs.IMAGE))) {
+            run.restart("Container %s definition changed, will be restarted".formatted(container.getName()), null);
+        }
+        return run.state(reported);
+    }
+
+    /** Stops the container. While it is still running, the result has a time in the future. */
+    Ended stop(Pod pod, Container container, String id, Instant deadline) {
+        Instant now = node.cluster().now();
+        ContainerDetails details = cri.container(id).orElse(null);
+        if (details == null || details.phase() == Phase.EXITED) {
+            return ended(pod, container, id, details, deadline.isBefore(now) ? deadline : now.minusSeconds(1));
+        }
+        running(pod, container, id).stop("Stopping container " + container.getName(), deadline);
+        return Ended.with(KILLED, now.plusSeconds(10));
+    }
+
+    private Ended ended(Pod pod, Container container, String id, @Nullable ContainerDetails details, Instant noticed) {
+        Optional.ofNullable(running.remove(id)).ifPresent(RunningContainer::close);
+        if (details == null) {
+            return new Ended(
+                    KILLED,
+                    "ContainerStatusUnknown",
+                    noticed,
+                    Optional.of("The container could not be located when the pod was terminated"));
+        }
+        String message = Stream.of(details.message(), terminationMessage(pod, container, details))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(": "));
+        PodSpec spec = pod.getSpec();
+        int share = LONGEST_MESSAGES_OF_POD
+                / (spec.getContainers().size()
+                        + spec.getInitContainers().size()
+                        + spec.getEphemeralContainers().size());
+        String reason = details.reason().isEmpty()
+                ? Ended.with(details.exitCode(), noticed).reason()
+                : details.reason();
+        return new Ended(
+                details.exitCode(),
+                reason,
+                details.finished(),
+                Optional.of(message.substring(0, Math.min(message.length(), share)))
+                        .filter(text -> !text.isEmpty()));
+    }
+
+    private String terminationMessage(Pod pod, Container container, ContainerDetails details) {
+        Path file = PodConfigs.terminationLog(node.directory().of(pod), container.getName(), details.attempt());
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(Math.max(0, Files.size(file) - LONGEST_MESSAGE));
+            String written = new String(in.readNBytes(LONGEST_MESSAGE), UTF_8);
+            boolean fromLog = written.isEmpty()
+                    && details.exitCode() != 0
+                    && "FallbackToLogsOnError".equals(container.getTerminationMessagePolicy());
+            return fromLog ? new CriLogFile(details.log()).end() : written;
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    RunningContainer running(Pod pod, Container container, String id) {
+        return running.computeIfAbsent(id, any -> new RunningContainer(node, pod, container, id));
+    }
+
+    /** Refreshes the pod's volumes. Thread-safe. */
+    void refreshVolumes(VolumeSourceCache sources) {
+        Pod pod = mounted;
+        if (pod != null) {
+            volumes.refresh(pod, sources, node.cluster().now())
+                    .forEach(failure -> node.events(pod).warning("FailedMount", failure));
+        }
+    }
+
+    /** Stops the background tasks. The containers keep running. */
+    @Override
+    public void close() {
+        volumes.close();
+        pulls.cancel();
+        running.values().forEach(RunningContainer::close);
+    }
+}

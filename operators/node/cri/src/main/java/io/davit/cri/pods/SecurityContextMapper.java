@@ -1,0 +1,233 @@
+package io.davit.cri.pods;
+
+import io.davit.cri.api.CriClient;
+import io.davit.cri.api.CriProto.LinuxContainerSecurityContext;
+import io.davit.cri.api.CriProto.LinuxSandboxSecurityContext;
+import io.davit.cri.api.CriProto.NamespaceOption;
+import io.davit.cri.api.CriProto.SELinuxOption;
+import io.davit.cri.api.CriProto.SecurityProfile;
+import io.davit.cri.linux.NodeException;
+import io.fabric8.kubernetes.api.model.AppArmorProfile;
+import io.fabric8.kubernetes.api.model.Capabilities;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.SELinuxOptions;
+import io.fabric8.kubernetes.api.model.SeccompProfile;
+import io.fabric8.kubernetes.api.model.SecurityContext;
+import io.fabric8.kubernetes.api.model.Sysctl;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Translates security contexts to CRI. Container settings override pod settings. */
+public final class SecurityContextMapper {
+
+    private static final int POD = 0;
+    private static final int CONTAINER = 1;
+    private static final int NODE = 2;
+    private static final int TARGET = 3;
+
+    /** The masked paths of {@code procMount: Default}; the runtime has no default of its own. */
+    private static final List<String> MASKED = List.of(
+            "/proc/asound",
+            "/proc/acpi",
+            "/proc/interrupts",
+            "/proc/kcore",
+            "/proc/keys",
+            "/proc/latency_stats",
+            "/proc/timer_list",
+            "/proc/timer_stats",
+            "/proc/sched_debug",
+            "/proc/scsi",
+            "/sys/firmware",
+            "/sys/devices/virtual/powercap");
+
+    private static final List<String> READ_ONLY =
+            List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
+
+    /** The sysctls that affect no other pod. */
+    private static final Set<String> SAFE_SYSCTLS = Set.of(
+            "kernel.shm_rmid_forced",
+            "net.ipv4.ip_local_port_range",
+            "net.ipv4.tcp_syncookies",
+            "net.ipv4.ping_group_range",
+            "net.ipv4.ip_unprivileged_port_start",
+            "net.ipv4.ip_local_reserved_ports",
+            "net.ipv4.tcp_keepalive_time",
+            "net.ipv4.tcp_fin_timeout",
+            "net.ipv4.tcp_keepalive_intvl",
+            "net.ipv4.tcp_keepalive_probes",
+            "net.ipv4.tcp_rmem",
+            "net.ipv4.tcp_wmem");
+
+    private final ObjectMeta meta;
+    private final PodSpec spec;
+    private final PodSecurityContext shared;
+    private final Path profiles;
+
+    /** @param profiles the directory of seccomp profiles of type {@code Localhost} */
+    public SecurityContextMapper(Pod pod, Path profiles) {
+        this.meta = pod.getMetadata();
+        this.spec = pod.getSpec();
+        this.shared = Objects.requireNonNullElseGet(spec.getSecurityContext(), PodSecurityContext::new);
+        this.profiles = profiles;
+    }
+
+    /** Returns the {@code LinuxSandboxSecurityContext}. */
+    public LinuxSandboxSecurityContext ofSandbox() {
+        if (Boolean.FALSE.equals(spec.getHostUsers())) {
+            throw new NodeException("hostUsers: false is not supported by this node");
+        }
+        boolean privileged = Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
+                .anyMatch(each -> Boolean.TRUE.equals(own(each).getPrivileged()));
+        var context = LinuxSandboxSecurityContext.newBuilder()
+                .setNamespaceOptions(namespaces(""))
+                .addAllSupplementalGroups(groups())
+                .setPrivileged(privileged)
+                .setSeccomp(profile("RuntimeDefault", null));
+        selinux(shared.getSeLinuxOptions()).ifPresent(context::setSelinuxOptions);
+        return context.build();
+    }
+
+    /** Returns a sysctl of the pod that could affect other pods. The node does not admit such a pod. */
+    public static Optional<String> forbiddenSysctl(PodSpec spec) {
+        return Stream.ofNullable(spec.getSecurityContext())
+                .flatMap(context -> context.getSysctls().stream())
+                .map(each -> each.getName().replace('/', '.'))
+                .filter(name -> !SAFE_SYSCTLS.contains(name)
+                        || Boolean.TRUE.equals(name.startsWith("net.") ? spec.getHostNetwork() : spec.getHostIPC()))
+                .findFirst();
+    }
+
+    Map<String, String> sysctls() {
+        Map<String, String> all = new TreeMap<>();
+        for (Sysctl each : shared.getSysctls()) {
+            all.put(each.getName().replace('/', '.'), Objects.requireNonNullElse(each.getValue(), ""));
+        }
+        return all;
+    }
+
+    /**
+     * Returns the {@code LinuxContainerSecurityContext}.
+     *
+     * @param target the ID of the container whose PID namespace it joins; empty for none
+     * @throws NodeException if the container would violate {@code runAsNonRoot}
+     */
+    public LinuxContainerSecurityContext of(Container container, CriClient.Image image, String target) {
+        SecurityContext own = own(container);
+        Long user = either(own.getRunAsUser(), shared.getRunAsUser());
+        if (Boolean.TRUE.equals(either(own.getRunAsNonRoot(), shared.getRunAsNonRoot()))) {
+            requireNonRoot(
+                    user,
+                    image,
+                    " (pod: \"%s_%s(%s)\", container: %s)"
+                            .formatted(meta.getName(), meta.getNamespace(), meta.getUid(), container.getName()));
+        }
+        if (user == null && image.userName().isEmpty()) {
+            user = image.uid().orElse(0L);
+        }
+        Long group = either(own.getRunAsGroup(), shared.getRunAsGroup());
+        boolean asInImage = group == null && own.getRunAsUser() == null && shared.getRunAsUser() == null;
+        Capabilities capabilities = Objects.requireNonNullElseGet(own.getCapabilities(), Capabilities::new);
+        SeccompProfile seccomp = either(own.getSeccompProfile(), shared.getSeccompProfile());
+        AppArmorProfile appArmor = either(own.getAppArmorProfile(), shared.getAppArmorProfile());
+        var context = LinuxContainerSecurityContext.newBuilder()
+                .setPrivileged(Boolean.TRUE.equals(own.getPrivileged()))
+                .setNamespaceOptions(namespaces(target))
+                .setReadonlyRootfs(Boolean.TRUE.equals(own.getReadOnlyRootFilesystem()))
+                .addAllSupplementalGroups(groups())
+                .setSupplementalGroupsPolicy("Strict".equals(shared.getSupplementalGroupsPolicy()) ? 1 : 0)
+                .setNoNewPrivs(Boolean.FALSE.equals(own.getAllowPrivilegeEscalation()))
+                .addAllMaskedPaths(MASKED)
+                .addAllReadonlyPaths(READ_ONLY)
+                .setSeccomp(
+                        seccomp == null
+                                ? profile("Unconfined", null)
+                                : profile(seccomp.getType(), seccompFile(seccomp)));
+        context.getCapabilitiesBuilder()
+                .addAllAddCapabilities(capabilities.getAdd())
+                .addAllDropCapabilities(capabilities.getDrop());
+        selinux(either(own.getSeLinuxOptions(), shared.getSeLinuxOptions())).ifPresent(context::setSelinuxOptions);
+        if (!asInImage && user != null) {
+            context.getRunAsUserBuilder().setValue(user);
+        } else if (!asInImage) {
+            context.setRunAsUsername(image.userName());
+        }
+        if (group != null) {
+            context.getRunAsGroupBuilder().setValue(group);
+        }
+        if (appArmor != null) {
+            context.setApparmor(profile(appArmor.getType(), appArmor.getLocalhostProfile()));
+        }
+        return context.build();
+    }
+
+    private static void requireNonRoot(@Nullable Long user, CriClient.Image image, String where) {
+        if (user != null && user == 0) {
+            throw new NodeException("container's runAsUser breaks non-root policy" + where);
+        }
+        if (user == null && !image.userName().isEmpty()) {
+            throw new NodeException(
+                    "container has runAsNonRoot and image has non-numeric user (%s), cannot verify user is non-root"
+                                    .formatted(image.userName())
+                            + where);
+        }
+        if (user == null && image.uid().orElse(0L) == 0) {
+            throw new NodeException("container has runAsNonRoot and image will run as root" + where);
+        }
+    }
+
+    private NamespaceOption.Builder namespaces(String target) {
+        int own = Boolean.TRUE.equals(spec.getShareProcessNamespace()) ? POD : target.isEmpty() ? CONTAINER : TARGET;
+        return NamespaceOption.newBuilder()
+                .setNetwork(Boolean.TRUE.equals(spec.getHostNetwork()) ? NODE : POD)
+                .setPid(Boolean.TRUE.equals(spec.getHostPID()) ? NODE : own)
+                .setIpc(Boolean.TRUE.equals(spec.getHostIPC()) ? NODE : POD)
+                .setTargetId(target);
+    }
+
+    private List<Long> groups() {
+        return Stream.concat(Stream.ofNullable(shared.getFsGroup()), shared.getSupplementalGroups().stream())
+                .toList();
+    }
+
+    private @Nullable String seccompFile(SeccompProfile profile) {
+        return profile.getLocalhostProfile() == null
+                ? null
+                : profiles.resolve(profile.getLocalhostProfile()).toString();
+    }
+
+    private static SecurityProfile.Builder profile(String type, @Nullable String reference) {
+        return SecurityProfile.newBuilder()
+                .setProfileType(
+                        List.of("RuntimeDefault", "Unconfined", "Localhost").indexOf(type))
+                .setLocalhostRef(Objects.requireNonNullElse(reference, ""));
+    }
+
+    private static Optional<SELinuxOption> selinux(@Nullable SELinuxOptions options) {
+        return Optional.ofNullable(options)
+                .map(set -> SELinuxOption.newBuilder()
+                        .setUser(Objects.requireNonNullElse(set.getUser(), ""))
+                        .setRole(Objects.requireNonNullElse(set.getRole(), ""))
+                        .setType(Objects.requireNonNullElse(set.getType(), ""))
+                        .setLevel(Objects.requireNonNullElse(set.getLevel(), ""))
+                        .build());
+    }
+
+    private static SecurityContext own(Container container) {
+        return Objects.requireNonNullElseGet(container.getSecurityContext(), SecurityContext::new);
+    }
+
+    private static <T> @Nullable T either(@Nullable T own, @Nullable T shared) {
+        return own != null ? own : shared;
+    }
+}

@@ -1,0 +1,5 @@
+/** Runs pods on a CRI runtime. */
+@NullMarked
+package io.davit.cri.pods;
+
+import org.jspecify.annotations.NullMarked;

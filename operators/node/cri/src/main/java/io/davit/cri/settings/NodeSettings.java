@@ -1,0 +1,28 @@
+package io.davit.cri.settings;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The settings of a node.
+ *
+ * @param address the node's IPv4 address
+ * @param directory the absolute path of the directory for pod files
+ * @param socket the container runtime's socket
+ * @param listening the address at which the API server reaches the agent
+ * @param resolvConf the file that lists the upstream DNS servers
+ * @param cgroupRoot the parent of the {@code kubepods} cgroup
+ * @param staticPods a directory of static pod manifests
+ */
+public record NodeSettings(
+        String name,
+        String address,
+        Path directory,
+        Path socket,
+        InetSocketAddress listening,
+        Path resolvConf,
+        String cgroupRoot,
+        int maxPods,
+        EvictionThresholds eviction,
+        Optional<Path> staticPods) {}

@@ -1,0 +1,48 @@
+package io.davit.cri.volumes;
+
+import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.linux.NodeException;
+import io.davit.operator.cache.Key;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The layout of the agent's directory for pod data. All paths are absolute, as the runtime requires. */
+public record NodeDirectory(Path root) {
+
+    /** Returns the directory for a pod's volumes and hosts file. Its name identifies the pod after a restart. */
+    public Path of(Owner owner) {
+        return pods().resolve(owner.directoryName());
+    }
+
+    public Path of(Pod pod) {
+        return of(Owner.of(pod));
+    }
+
+    /** Returns the directory for the PersistentVolumes of the {@code local} StorageClass. */
+    public Path persistentVolumes() {
+        return root.resolve("volumes");
+    }
+
+    /** Returns the pods that have a directory. */
+    public List<Owner> owners() {
+        if (!Files.isDirectory(pods())) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.list(pods())) {
+            return all.map(each -> each.getFileName().toString().split("_"))
+                    .filter(parts -> parts.length == 3)
+                    .map(parts -> new Owner(new Key(parts[0], parts[1]), parts[2]))
+                    .toList();
+        } catch (IOException e) {
+            throw NodeException.of("cannot list the pods' directories", e);
+        }
+    }
+
+    private Path pods() {
+        return root.resolve("pods");
+    }
+}

@@ -1,0 +1,259 @@
+package io.davit.cri.volumes;
+
+import io.davit.cri.linux.Mounts;
+import io.davit.cri.linux.NodeException;
+import io.davit.cri.volumes.AtomicWriter.Content;
+import io.davit.operator.client.ClusterClient;
+import io.fabric8.kubernetes.api.model.HostPathVolumeSource;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
+import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ProjectedVolumeSource;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The volumes of one pod. Setting them up again, such as after an agent restart, preserves their data. */
+public final class PodVolumes {
+
+    private static final int SETGID = 02000;
+    private static final String API_ACCESS = "kube-api-access-";
+
+    private final ClusterClient api;
+    private final NodeDirectory node;
+    private final Map<String, Quantity> allocatable;
+    private final TokenCache tokens;
+    private final Map<String, Source> ready = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Content>> written = new HashMap<>();
+    private boolean closed;
+
+    /** The host path that a container mounts. */
+    public record Source(Path path, boolean readOnly) {}
+
+    public PodVolumes(ClusterClient api, NodeDirectory node, Map<String, Quantity> allocatable) {
+        this.api = api;
+        this.node = node;
+        this.allocatable = allocatable;
+        this.tokens = new TokenCache(api);
+    }
+
+    /**
+     * Sets up all volumes of the pod.
+     *
+     * @throws NodeException with kubelet's message if a volume cannot be set up
+     */
+    public void setUp(Pod pod, Instant now) {
+        setUp(pod, any -> true, now);
+    }
+
+    /** Sets up all volumes except the injected service account token volume, which rarely fails. */
+    public void setUpOwn(Pod pod, Instant now) {
+        setUp(pod, volume -> !volume.getName().startsWith(API_ACCESS), now);
+    }
+
+    private synchronized void setUp(Pod pod, Predicate<Volume> which, Instant now) {
+        VolumeSourceCache sources = new VolumeSourceCache(api);
+        for (Volume volume : pod.getSpec().getVolumes()) {
+            try {
+                if (which.test(volume) && !ready.containsKey(volume.getName())) {
+                    ready.put(volume.getName(), setUp(pod, volume, sources, now));
+                }
+            } catch (IOException e) {
+                throw NodeException.of(failure(volume), e);
+            } catch (NodeException | KubernetesClientException e) {
+                throw new NodeException(failure(volume) + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /**
+     * Refreshes the volumes whose content comes from the API. A volume that fails keeps its files.
+     *
+     * @return the failures
+     */
+    public synchronized List<String> refresh(Pod pod, VolumeSourceCache sources, Instant now) {
+        List<String> failures = new ArrayList<>();
+        for (Volume volume : pod.getSpec().getVolumes()) {
+            try {
+                if (!closed && ProjectedFiles.of(volume).isPresent()) {
+                    setUp(pod, volume, sources, now);
+                }
+            } catch (IOException | NodeException | KubernetesClientException e) {
+                failures.add(failure(volume) + ": " + e.getMessage());
+            }
+        }
+        return failures;
+    }
+
+    /** Stops refreshing. Call it before removing the pod's directory. */
+    public synchronized void close() {
+        closed = true;
+    }
+
+    /**
+     * @param slot a name for this mount that is unique within the pod
+     */
+    public Source source(Pod pod, String volume, String subPath, String slot) {
+        Source whole = ready.get(volume);
+        if (whole == null) {
+            throw new NodeException("cannot find volume \"" + volume + "\" to mount");
+        }
+        if (subPath.isEmpty()) {
+            return whole;
+        }
+        Path target = node.of(pod).resolve("subpaths").resolve(slot);
+        try {
+            Mounts.bindBeneath(whole.path(), Path.of(subPath), target);
+        } catch (IOException e) {
+            throw NodeException.of("failed to prepare subPath for volumeMount \"" + volume + "\"", e);
+        }
+        return new Source(target, whole.readOnly());
+    }
+
+    private static String failure(Volume volume) {
+        return "MountVolume.SetUp failed for volume \"%s\" ".formatted(volume.getName());
+    }
+
+    private Source setUp(Pod pod, Volume volume, VolumeSourceCache sources, Instant now) throws IOException {
+        Path own = node.of(pod).resolve("volumes").resolve(volume.getName());
+        Optional<ProjectedVolumeSource> projected = ProjectedFiles.of(volume);
+        if (projected.isPresent()) {
+            Map<String, Content> files = new ProjectedFiles(
+                            pod, sources, wanted -> tokens.of(pod, wanted, now), allocatable)
+                    .files(projected.get());
+            if (!files.equals(written.get(volume.getName()))) {
+                Mounts.tmpfs(Files.createDirectories(own), 0); // secrets never reach the disk
+                AtomicWriter.write(own, files, fsGroup(pod), now);
+                written.put(volume.getName(), files);
+            }
+            return new Source(own, true);
+        }
+        if (volume.getEmptyDir() != null) {
+            Files.createDirectories(own);
+            if ("Memory".equals(volume.getEmptyDir().getMedium())) {
+                Quantity size = volume.getEmptyDir().getSizeLimit();
+                Mounts.tmpfs(own, size == null ? 0 : size.getNumericalAmount().longValue());
+            }
+            return new Source(share(own, pod), false);
+        }
+        if (volume.getHostPath() != null) {
+            return new Source(hostPath(volume.getHostPath()), false);
+        }
+        if (volume.getPersistentVolumeClaim() != null) {
+            PersistentVolumeClaimVolumeSource claim = volume.getPersistentVolumeClaim();
+            return new Source(claimed(pod, claim.getClaimName()), Boolean.TRUE.equals(claim.getReadOnly()));
+        }
+        if (volume.getEphemeral() != null) {
+            return new Source(claimed(pod, pod.getMetadata().getName() + "-" + volume.getName()), false);
+        }
+        throw new NodeException(
+                "this node supports only configMap, secret, downwardAPI, projected, emptyDir, hostPath and PVC volumes");
+    }
+
+    private Path claimed(Pod pod, String claim) throws IOException {
+        PersistentVolumeSpec spec = api.get(
+                        PersistentVolumeClaim.class, pod.getMetadata().getNamespace(), claim)
+                .map(found -> found.getSpec().getVolumeName())
+                .flatMap(name -> api.get(PersistentVolume.class, null, name))
+                .orElseThrow(() -> new NodeException("persistentvolumeclaim \"" + claim + "\" is not bound"))
+                .getSpec();
+        if (spec.getHostPath() != null) {
+            return hostPath(spec.getHostPath());
+        }
+        if (spec.getLocal() == null || "Block".equals(spec.getVolumeMode())) {
+            throw new NodeException(
+                    "this node supports hostPath and local PersistentVolumes with volumeMode Filesystem");
+        }
+        Path path = Path.of(spec.getLocal().getPath());
+        if (node.persistentVolumes().equals(path.getParent()) && !Files.exists(path)) {
+            Files.setAttribute(Files.createDirectories(path), "unix:mode", 0777);
+        }
+        if (!Files.isDirectory(path)) {
+            throw new NodeException("path \"" + path + "\" does not exist or is not a directory");
+        }
+        Long group = fsGroup(pod);
+        if (group != null) {
+            giveToGroup(path, group.intValue());
+        }
+        return path;
+    }
+
+    /**
+     * Applies {@code fsGroup} as with {@code fsGroupChangePolicy: OnRootMismatch}. The root is changed last, so an
+     * interrupted change is repeated.
+     */
+    private static void giveToGroup(Path volume, int group) throws IOException {
+        if (Files.getAttribute(volume, "unix:gid").equals(group)
+                && ((int) Files.getAttribute(volume, "unix:mode") & SETGID) != 0) {
+            return;
+        }
+        try (Stream<Path> all = Files.walk(volume)) {
+            for (Path file : all.filter(each -> !Files.isSymbolicLink(each))
+                    .sorted(Comparator.reverseOrder())
+                    .toList()) {
+                int mode = (int) Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS);
+                Files.setAttribute(file, "unix:gid", group, LinkOption.NOFOLLOW_LINKS);
+                Files.setAttribute(
+                        file,
+                        "unix:mode",
+                        mode | (Files.isDirectory(file) ? SETGID | 0770 : 0660),
+                        LinkOption.NOFOLLOW_LINKS);
+            }
+        }
+    }
+
+    /** Makes a directory writable for any user of the pod. */
+    private static Path share(Path directory, Pod pod) throws IOException {
+        Long group = fsGroup(pod);
+        if (group != null) {
+            Files.setAttribute(directory, "unix:gid", group.intValue());
+        }
+        return Files.setAttribute(directory, "unix:mode", group == null ? 0777 : SETGID | 0777);
+    }
+
+    private static Path hostPath(HostPathVolumeSource source) throws IOException {
+        Path path = Path.of(source.getPath());
+        String type = Objects.requireNonNullElse(source.getType(), "");
+        if (!Files.exists(path) && type.equals("DirectoryOrCreate")) {
+            Files.createDirectories(path);
+        } else if (!Files.exists(path) && type.equals("FileOrCreate")) {
+            Files.createFile(path);
+        }
+        int format = switch (type) {
+            case "Directory", "DirectoryOrCreate" -> 004;
+            case "File", "FileOrCreate" -> 010;
+            case "Socket" -> 014;
+            case "CharDevice" -> 002;
+            case "BlockDevice" -> 006;
+            default -> 0;
+        };
+        if (format != 0 && !(Files.exists(path) && (int) Files.getAttribute(path, "unix:mode") >> 12 == format)) {
+            throw new NodeException("hostPath type check failed: " + path + " is not of type " + type);
+        }
+        return path;
+    }
+
+    private static @Nullable Long fsGroup(Pod pod) {
+        return pod.getSpec().getSecurityContext() == null
+                ? null
+                : pod.getSpec().getSecurityContext().getFsGroup();
+    }
+}

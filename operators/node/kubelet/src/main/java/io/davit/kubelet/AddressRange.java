@@ -1,0 +1,114 @@
+package io.davit.kubelet;
+
+import io.davit.model.name.Simulation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The addresses of one simulated node: its own and one for each pod.
+ *
+ * <p>They come from {@link Simulation#ADDRESSES}, which is not routed on the Internet.
+ *
+ * @see <a href="https://www.rfc-editor.org/rfc/rfc2544">RFC 2544</a>
+ */
+final class AddressRange {
+
+    private static final int BLOCK = Simulation.ADDRESSES.network().number().intValue();
+    private static final int ALL = 1 << (Integer.SIZE - Simulation.ADDRESSES.length());
+
+    /** Enough for the default limit of 110 pods per node. */
+    private static final int LEAST = 128;
+
+    /** The number of reserved addresses: the first, the last and the node's. */
+    private static final int OTHERS = 3;
+
+    static final int MOST = ALL / LEAST;
+
+    private final int first;
+    private final int size;
+    private final Map<String, String> byPod = new HashMap<>();
+
+    /** Shared by all ranges, because a pod may keep an address from its node's previous range. */
+    private final Map<String, String> byAddress;
+
+    /** The offset, from the first pod address, at which the search for a free address starts. */
+    private int next;
+
+    private AddressRange(int first, int size, Map<String, String> byAddress) {
+        this.first = first;
+        this.size = size;
+        this.byAddress = byAddress;
+    }
+
+    /**
+     * Returns consecutive ranges, one per node.
+     *
+     * @param pods the pod capacity of each node
+     */
+    static List<AddressRange> of(List<Integer> pods) {
+        Map<String, String> byAddress = new ConcurrentHashMap<>();
+        List<AddressRange> ranges = new ArrayList<>();
+        int start = 0;
+        for (int room : pods) {
+            int size = LEAST;
+            while (size - OTHERS < room && size < ALL) {
+                size *= 2;
+            }
+            start = (start + size - 1) / size * size;
+            if (start + size > ALL || size - OTHERS < room) {
+                throw new IllegalArgumentException(
+                        "%,d addresses are not enough for all nodes and pods: reduce the number of nodes or their pod capacity"
+                                .formatted(ALL));
+            }
+            ranges.add(new AddressRange(BLOCK + start, size, byAddress));
+            start += size;
+        }
+        return ranges;
+    }
+
+    /** Returns the CIDR, such as {@code 198.18.0.0/25}. */
+    String block() {
+        return text(first) + "/" + (Integer.numberOfLeadingZeros(size) + 1);
+    }
+
+    String node() {
+        return text(first + 1);
+    }
+
+    /** Returns the pod's address, which is stable for its lifetime. */
+    synchronized String of(String uid) {
+        return byPod.computeIfAbsent(uid, any -> {
+            int usable = size - OTHERS;
+            for (int i = 0; i < usable; i++) {
+                int place = (next + i) % usable;
+                String address = text(first + 2 + place);
+                if (byAddress.putIfAbsent(address, uid) == null) {
+                    next = place + 1;
+                    return address;
+                }
+            }
+            throw new IllegalStateException("no free address in " + block());
+        });
+    }
+
+    /** Reserves an address that a pod already has. */
+    synchronized void keep(String uid, String address) {
+        byPod.put(uid, address);
+        byAddress.put(address, uid);
+    }
+
+    synchronized void free(String uid) {
+        String address = byPod.remove(uid);
+        if (address != null) {
+            byAddress.remove(address);
+            next = 0;
+        }
+    }
+
+    private static String text(int address) {
+        return (address >>> 24) + "." + (address >>> 16 & 0xff) + "." + (address >>> 8 & 0xff) + "." + (address & 0xff);
+    }
+}

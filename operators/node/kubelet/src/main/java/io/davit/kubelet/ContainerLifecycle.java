@@ -1,0 +1,333 @@
+package io.davit.kubelet;
+
+import io.davit.kubelet.ContainerRuntime.Ended;
+import io.davit.kubelet.ContainerRuntime.Preparing;
+import io.davit.kubelet.ContainerRuntime.Running;
+import io.davit.kubelet.ContainerRuntime.StartFailed;
+import io.davit.kubelet.ContainerRuntime.Started;
+import io.davit.kubelet.ContainerRuntime.Unhealthy;
+import io.davit.kubelet.configuration.RequiredReferences;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminatedBuilder;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes a container's next status from its last reported one: starts it, observes its exit, and restarts it with
+ * backoff.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#container-restarts">How pods handle
+ *     problems with containers</a>
+ */
+final class ContainerLifecycle {
+
+    private static final Duration SOON = Duration.ofMillis(500);
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+    private static final Duration HEALTHY = Duration.ofMinutes(10);
+    private static final String PULL_FAILED = "ErrImagePull";
+    private static final String BAD_NAME = "InvalidImageName";
+    private static final String FAILED = "Failed";
+    private static final String NEVER_PULL = "ErrImageNeverPull";
+    private static final int KILLED = 137;
+
+    private final Pod pod;
+    private final ContainerRuntime runtime;
+    private final RequiredReferences references;
+    private final Instant now;
+    private final PodSyncResult podSyncResult;
+
+    ContainerLifecycle(
+            Pod pod,
+            ContainerRuntime runtime,
+            RequiredReferences references,
+            Instant now,
+            PodSyncResult podSyncResult) {
+        this.pod = pod;
+        this.runtime = runtime;
+        this.references = references;
+        this.now = now;
+        this.podSyncResult = podSyncResult;
+    }
+
+    /** Returns the status of a container that has not started. */
+    static ContainerStatus waiting(Container container, String reason) {
+        return new ContainerStatusBuilder()
+                .withName(container.getName())
+                .withImage(container.getImage())
+                .withImageID("")
+                .withReady(false)
+                .withStarted(false)
+                .withRestartCount(0)
+                .withState(waiting(reason, null))
+                .build();
+    }
+
+    /** @param restarts {@code Always}, {@code OnFailure} or {@code Never} */
+    ContainerStatus advance(Container container, ContainerStatus reported, String restarts) {
+        ContainerStatus status = reported;
+        boolean wasReady = Boolean.TRUE.equals(reported.getReady());
+        while (true) {
+            Optional<ContainerStateTerminated> end = end(status);
+            if (status.getState().getRunning() != null) {
+                switch (runtime.inspect(pod, container, status, now)) {
+                    case Running running -> {
+                        running.change().ifPresent(podSyncResult::requeueAt);
+                        if (wasReady) { // or has just been started
+                            running.complaint()
+                                    .ifPresent(complaint ->
+                                            podSyncResult.addEvent(ProbeFailure.event("Readiness", complaint)));
+                        }
+                        return new ContainerStatusBuilder(status)
+                                .withStarted(running.started())
+                                .withReady(running.ready())
+                                .build();
+                    }
+                    case Ended ended -> status = ended(status, ended);
+                    case Unhealthy unhealthy -> {
+                        ProbeFailure failure = new ProbeFailure(pod, container, unhealthy);
+                        Ended killed = failure.end(runtime);
+                        if (killed.at().isAfter(now)) {
+                            podSyncResult.requeueAt(killed.at());
+                            return status;
+                        }
+                        failure.recordEvents(podSyncResult, restarts);
+                        status = ended(status, killed);
+                    }
+                }
+            } else if (end.isPresent() && !isRestarted(end.get(), restarts)) {
+                return status;
+            } else if (end.isPresent()
+                    && !pause(status, end.get()).isZero()
+                    && now.isBefore(restart(status, end.get()))) {
+                return backingOff(container, status, end.get());
+            } else {
+                ContainerStatus begun = start(container, status, end);
+                if (begun.getState().getRunning() == null) {
+                    return begun;
+                }
+                status = begun;
+                wasReady = true;
+            }
+        }
+    }
+
+    /** Stops a running container of a terminating pod. Its readiness is still reported, for connection draining. */
+    ContainerStatus stop(Container container, ContainerStatus status, Instant asked, Instant deadline) {
+        if (status.getState().getRunning() == null) {
+            return status;
+        }
+        tellForRuntime(PodEvent.normal("Killing", "Stopping container " + container.getName()));
+        Ended end = runtime.stop(pod, container, asked, deadline);
+        if (end.at().isAfter(now)) {
+            podSyncResult.requeueAt(end.at());
+            return runtime.inspect(pod, container, status, now) instanceof Running running
+                    ? new ContainerStatusBuilder(status)
+                            .withReady(running.ready())
+                            .build()
+                    : status;
+        }
+        return ended(status, end);
+    }
+
+    /** Returns the final status of a container that was waiting when its pod terminated. */
+    static ContainerStatus abandoned(ContainerStatus status) {
+        if (status.getState().getWaiting() == null) {
+            return status;
+        }
+        ContainerStateTerminated last = end(status)
+                .orElseGet(() -> new ContainerStateTerminatedBuilder()
+                        .withExitCode(KILLED)
+                        .withReason("ContainerStatusUnknown")
+                        .withMessage("The container could not be located when the pod was terminated")
+                        .build());
+        return new ContainerStatusBuilder(status)
+                .withState(new ContainerStateBuilder().withTerminated(last).build())
+                .build();
+    }
+
+    private ContainerStatus start(
+            Container container, ContainerStatus status, Optional<ContainerStateTerminated> before) {
+        Optional<String> lack = references.variables(container);
+        if (lack.isPresent()) {
+            return refused(container, status, new StartFailed("CreateContainerConfigError", lack.get()));
+        }
+        int attempt = before.isPresent() ? status.getRestartCount() + 1 : status.getRestartCount();
+        return switch (runtime.start(pod, container, attempt, now)) {
+            case Preparing preparing -> {
+                podSyncResult.requeueAt(preparing.done());
+                yield status;
+            }
+            case StartFailed startFailed -> refused(container, status, startFailed);
+            case Started started -> {
+                tellForRuntime(PodEvent.normal(
+                        "Pulled",
+                        "Container image \"%s\" already present on machine and can be accessed by the pod"
+                                .formatted(container.getImage())));
+                tellForRuntime(PodEvent.normal("Created", "Container created"));
+                tellForRuntime(PodEvent.normal("Started", "Container started"));
+                yield new ContainerStatusBuilder(status)
+                        .withContainerID(started.id())
+                        .withImage(container.getImage())
+                        .withImageID(started.imageId())
+                        .withRestartCount(attempt)
+                        .withLastState(before.map(end -> new ContainerStateBuilder()
+                                        .withTerminated(end)
+                                        .build())
+                                .orElse(status.getLastState()))
+                        .withState(new ContainerStateBuilder()
+                                .withNewRunning(text(started.at()))
+                                .build())
+                        .build();
+            }
+        };
+    }
+
+    private void tellForRuntime(PodEvent podEvent) {
+        if (!runtime.recordsEvents()) {
+            podSyncResult.addEvent(podEvent);
+        }
+    }
+
+    /**
+     * Returns the next retry time. What the pod waits for may be created any moment, so the delay starts short and
+     * doubles.
+     */
+    static Instant nextTry(Pod pod, Instant now, Duration longest) {
+        Instant start = pod.getStatus() == null || pod.getStatus().getStartTime() == null
+                ? now
+                : Instant.parse(pod.getStatus().getStartTime());
+        long waited = Duration.between(start, now).toMillis();
+        return now.plusMillis(Math.clamp(waited, SOON.toMillis(), longest.toMillis()));
+    }
+
+    private ContainerStatus refused(Container container, ContainerStatus status, StartFailed startFailed) {
+        boolean pull = startFailed.reason().equals(PULL_FAILED);
+        podSyncResult.requeueAt(pull ? now.plus(FIRST_PAUSE) : nextTry(pod, now, FIRST_PAUSE));
+        boolean again = pull
+                && status.getState().getWaiting() != null
+                && (PULL_FAILED.equals(status.getState().getWaiting().getReason())
+                        || "ImagePullBackOff"
+                                .equals(status.getState().getWaiting().getReason()));
+        if (again) {
+            String backoff = "Back-off pulling image \"%s\"".formatted(container.getImage());
+            podSyncResult.addEvent(PodEvent.normal("BackOff", backoff));
+            podSyncResult.addEvent(PodEvent.warning(FAILED, "Error: ImagePullBackOff"));
+            return new ContainerStatusBuilder(status)
+                    .withState(waiting("ImagePullBackOff", backoff + ": ErrImagePull: " + startFailed.message()))
+                    .build();
+        }
+        if (pull) {
+            tellForRuntime(PodEvent.normal("Pulling", "Pulling image \"%s\"".formatted(container.getImage())));
+            tellForRuntime(PodEvent.warning(
+                    FAILED, "Failed to pull image \"%s\": %s".formatted(container.getImage(), startFailed.message())));
+        } else if (startFailed.reason().equals(BAD_NAME)) {
+            podSyncResult.addEvent(PodEvent.warning("InspectFailed", startFailed.message()));
+        } else if (startFailed.reason().equals(NEVER_PULL)) {
+            podSyncResult.addEvent(PodEvent.warning(NEVER_PULL, startFailed.message()));
+        }
+        boolean named = pull
+                || startFailed.reason().equals(NEVER_PULL)
+                || startFailed.reason().equals(BAD_NAME);
+        podSyncResult.addEvent(
+                PodEvent.warning(FAILED, "Error: " + (named ? startFailed.reason() : startFailed.message())));
+        return new ContainerStatusBuilder(status)
+                .withLastState(status.getState().getTerminated() == null ? status.getLastState() : status.getState())
+                .withState(waiting(startFailed.reason(), startFailed.message()))
+                .build();
+    }
+
+    private static ContainerStatus ended(ContainerStatus status, Ended end) {
+        ContainerStateTerminated terminated = new ContainerStateTerminated();
+        terminated.setContainerID(status.getContainerID());
+        terminated.setExitCode(end.exitCode());
+        terminated.setReason(end.reason());
+        end.message().ifPresent(terminated::setMessage);
+        terminated.setStartedAt(status.getState().getRunning().getStartedAt());
+        terminated.setFinishedAt(text(end.at()));
+        return new ContainerStatusBuilder(status)
+                .withReady(false)
+                .withStarted(false)
+                .withState(
+                        new ContainerStateBuilder().withTerminated(terminated).build())
+                .build();
+    }
+
+    private ContainerStatus backingOff(Container container, ContainerStatus status, ContainerStateTerminated end) {
+        Instant restart = restart(status, end);
+        podSyncResult.requeueAt(restart);
+        String name = container.getName();
+        String of = "%s_%s(%s)"
+                .formatted(
+                        pod.getMetadata().getName(),
+                        pod.getMetadata().getNamespace(),
+                        pod.getMetadata().getUid());
+        if (status.getState().getTerminated() != null) {
+            podSyncResult.addEvent(PodEvent.warning(
+                    "BackOff", "Back-off restarting failed container %s in pod %s".formatted(name, of)));
+        }
+        String pause = shown(pause(status, end));
+        return new ContainerStatusBuilder(status)
+                .withLastState(new ContainerStateBuilder().withTerminated(end).build())
+                .withState(waiting(
+                        "CrashLoopBackOff",
+                        "back-off %s restarting failed container=%s pod=%s".formatted(pause, name, of)))
+                .build();
+    }
+
+    /** Returns the container's last termination, if it has run and is not running now. */
+    private static Optional<ContainerStateTerminated> end(ContainerStatus status) {
+        ContainerState state = status.getState();
+        if (state.getRunning() != null) {
+            return Optional.empty();
+        }
+        return state.getTerminated() != null || status.getLastState() == null
+                ? Optional.ofNullable(state.getTerminated())
+                : Optional.ofNullable(status.getLastState().getTerminated());
+    }
+
+    private static boolean isRestarted(ContainerStateTerminated end, String restarts) {
+        return restarts.equals("Always") || (restarts.equals("OnFailure") && end.getExitCode() != 0);
+    }
+
+    private static Instant restart(ContainerStatus status, ContainerStateTerminated end) {
+        return Instant.parse(end.getFinishedAt()).plus(pause(status, end));
+    }
+
+    /** Returns the restart backoff, which is zero for the first restart and after a long run. */
+    static Duration pause(ContainerStatus status, ContainerStateTerminated end) {
+        Duration ran = Duration.between(Instant.parse(end.getStartedAt()), Instant.parse(end.getFinishedAt()));
+        int restarts = status.getRestartCount();
+        if (restarts == 0 || ran.compareTo(HEALTHY) >= 0) {
+            return Duration.ZERO;
+        }
+        Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(restarts - 1, 5));
+        return pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause;
+    }
+
+    private static String shown(Duration pause) {
+        return pause.toMinutes() == 0 ? pause.toSeconds() + "s" : pause.toMinutes() + "m" + pause.toSecondsPart() + "s";
+    }
+
+    private static ContainerState waiting(String reason, @Nullable String message) {
+        return new ContainerStateBuilder()
+                .withNewWaiting()
+                .withReason(reason)
+                .withMessage(message)
+                .endWaiting()
+                .build();
+    }
+
+    static String text(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

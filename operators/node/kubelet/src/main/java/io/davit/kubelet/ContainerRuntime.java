@@ -1,0 +1,115 @@
+package io.davit.kubelet;
+
+import io.davit.kubelet.access.ClusterView;
+import io.davit.kubelet.access.PodAccess;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Probe;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Runs a node's containers on behalf of the agent, whose only state is each container's last reported status. */
+public interface ContainerRuntime {
+
+    /** Returns access to the logs, exec and ports of the containers in one cluster. */
+    PodAccess access(ClusterView around);
+
+    /** Returns the name and version, such as {@code containerd://2.1.0}. */
+    String version();
+
+    /** Returns whether the runtime records the Events for pulls, starts and stops itself. */
+    default boolean recordsEvents() {
+        return false;
+    }
+
+    /**
+     * Ensures that the pod's volumes and sandbox exist.
+     *
+     * @param proposed the pod IP to use if the runtime assigns none
+     */
+    default Sandbox sandbox(Pod pod, String proposed) {
+        return new Prepared(proposed);
+    }
+
+    /** Returns whether a container ran in the pod's current sandbox. Init containers run again in a new one. */
+    default boolean isInSandbox(Pod pod, ContainerStatus reported) {
+        return true;
+    }
+
+    /**
+     * Starts or restarts a container. A start whose status was never reported is repeated with the same attempt number.
+     *
+     * @param attempt the restart count that the container will have
+     */
+    Start start(Pod pod, Container container, int attempt, Instant now);
+
+    /** Returns the state of a started container. */
+    State inspect(Pod pod, Container container, ContainerStatus reported, Instant now);
+
+    /**
+     * Stops a container gracefully.
+     *
+     * @param asked when the pod's deletion began
+     * @param deadline when the container is killed
+     * @return its termination, whose time may be in the future
+     */
+    Ended stop(Pod pod, Container container, Instant asked, Instant deadline);
+
+    /** Starts the {@code preStop} hook of a sidecar that must wait for other containers before it is stopped. */
+    default void preStop(Pod pod, Container container, Instant deadline) {}
+
+    /** The state of a pod's volumes and sandbox. */
+    sealed interface Sandbox {}
+
+    record Prepared(String address) implements Sandbox {}
+
+    /**
+     * @param reason the Event reason, such as {@code FailedMount}
+     */
+    record Unprepared(String reason, String message) implements Sandbox {}
+
+    /** The result of an attempt to start a container. */
+    sealed interface Start {}
+
+    record Started(String id, String imageId, Instant at) implements Start {}
+
+    /** The container cannot start yet, for example because its image is being pulled. */
+    record Preparing(Instant done) implements Start {}
+
+    /** @param reason such as {@code ErrImagePull} */
+    record StartFailed(String reason, String message) implements Start {}
+
+    /** The state of a container. */
+    sealed interface State {}
+
+    /**
+     * @param started whether its startup probe has passed
+     * @param ready whether its readiness probe passes
+     * @param complaint the failure message of its readiness probe
+     * @param change when the state may change next; empty if unknown
+     */
+    record Running(boolean started, boolean ready, Optional<String> complaint, Optional<Instant> change)
+            implements State {}
+
+    /**
+     * The container is running, but must be killed because a probe failed.
+     *
+     * @param name {@code Startup} or {@code Liveness}
+     * @param failures the number of probe failures
+     * @param complaint the failure message
+     * @param at the time of the last failure
+     */
+    record Unhealthy(String name, Probe probe, int failures, String complaint, Instant at) implements State {}
+
+    /** @param reason {@code Completed}, {@code Error} or {@code OOMKilled} */
+    record Ended(int exitCode, String reason, Instant at, Optional<String> message) implements State {
+        public Ended(int exitCode, String reason, Instant at) {
+            this(exitCode, reason, at, Optional.empty());
+        }
+
+        public static Ended with(int exitCode, Instant at) {
+            return new Ended(exitCode, exitCode == 0 ? "Completed" : "Error", at);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.davit.kubelet;
+
+import io.davit.kubelet.access.ResourceUsage;
+import io.davit.kubelet.eviction.CriticalPodPreemption;
+import io.davit.kubelet.eviction.CriticalPods;
+import io.davit.kubelet.eviction.ResourcePressure;
+import io.davit.kubelet.eviction.TerminationReason;
+import io.davit.operator.cache.Cache;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Evicts pods under node pressure, and preempts pods for critical ones. */
+final class Evictions {
+
+    /** The delay before each eviction. It gives the node time to reclaim resources. */
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+
+    /** By node, when the pressure began or the last pod was evicted. */
+    private final Map<String, Instant> last = new ConcurrentHashMap<>();
+
+    private final Cache<Pod> pods;
+    private final PodSynchronizer podSynchronizer;
+    private final PodIpAllocator addresses;
+    private final Supplier<ResourceUsage> usage;
+
+    Evictions(
+            Cache<Pod> pods, PodSynchronizer podSynchronizer, PodIpAllocator addresses, Supplier<ResourceUsage> usage) {
+        this.pods = pods;
+        this.podSynchronizer = podSynchronizer;
+        this.addresses = addresses;
+        this.usage = usage;
+    }
+
+    /** Evicts the next pod of a node under pressure. */
+    void relieve(Node node, Instant now) {
+        String name = node.getMetadata().getName();
+        Optional<ResourcePressure> shortage = NodeFault.of(node).shortage(node);
+        if (shortage.isEmpty()) {
+            last.remove(name);
+        } else if (!now.isBefore(last.computeIfAbsent(name, any -> now).plus(PAUSE))) {
+            last.put(name, now);
+            ResourceUsage used = usage.get();
+            shortage.get()
+                    .victim(running(name), used)
+                    .ifPresent(victim -> end(victim, shortage.get().end(victim, used)));
+        }
+    }
+
+    /**
+     * Preempts pods for a pod that its node did not admit.
+     *
+     * @param missing the shortfall by resource
+     * @return whether enough resources will be freed
+     */
+    boolean makeRoom(Pod refused, Map<String, Long> missing) {
+        if (!CriticalPods.is(refused) || missing.isEmpty()) {
+            return false;
+        }
+        List<Pod> victims = CriticalPodPreemption.victims(
+                refused, missing, running(refused.getSpec().getNodeName()));
+        victims.forEach(victim -> end(victim, CriticalPodPreemption.end()));
+        return !victims.isEmpty();
+    }
+
+    private void end(Pod pod, TerminationReason why) {
+        podSynchronizer.end(pod, addresses.of(pod), why);
+    }
+
+    /** Returns the node's active pods that can be evicted. */
+    private List<Pod> running(String node) {
+        return pods.all().stream()
+                .filter(pod -> node.equals(pod.getSpec().getNodeName())
+                        && pod.getMetadata().getDeletionTimestamp() == null
+                        && pod.getStatus() != null
+                        && pod.getStatus().getStartTime() != null
+                        && !PodLifecycle.isFinal(pod.getStatus().getPhase()))
+                .toList();
+    }
+}

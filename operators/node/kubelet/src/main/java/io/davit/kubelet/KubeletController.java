@@ -1,0 +1,209 @@
+package io.davit.kubelet;
+
+import io.davit.kubelet.admission.PodAdmitter;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Runs the kubelets of several nodes in one process. */
+public final class KubeletController implements Controller {
+
+    /** The maximum number of nodes, limited by the address range. */
+    public static final int MOST = AddressRange.MOST;
+
+    /** The maximum delay until a node notices that it should join or has recovered. */
+    private static final Duration JOINING = Duration.ofSeconds(5);
+
+    /** The maximum delay until a node notices that preempted pods have terminated. */
+    private static final Duration MAKING_ROOM = Duration.ofMillis(500);
+
+    private final List<NodeDefinition> all;
+    private final ContainerRuntime runtime;
+    private final NodeAccounts accounts;
+
+    /** The nodes that have not joined. */
+    private final Set<String> waiting = ConcurrentHashMap.newKeySet();
+
+    /** The nodes that were requested to join since their last heartbeat. */
+    private final Set<String> joining = ConcurrentHashMap.newKeySet();
+
+    private KubeletController(List<NodeDefinition> all, ContainerRuntime runtime, NodeAccounts accounts) {
+        this.all = all;
+        this.runtime = runtime;
+        this.accounts = accounts;
+        all.stream()
+                .filter(nodeDefinition -> NodePool.isSpare(nodeDefinition.manifest()))
+                .forEach(nodeDefinition -> waiting.add(nodeDefinition.name()));
+    }
+
+    /** Returns default manifests for {@code node1}, {@code node2} and so on. */
+    public static List<Node> alike(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(number -> new NodeBuilder()
+                        .withNewMetadata()
+                        .withName("node" + number)
+                        .endMetadata()
+                        .withNewSpec()
+                        .endSpec()
+                        .withNewStatus()
+                        .endStatus()
+                        .build())
+                .toList();
+    }
+
+    /**
+     * Parses Node manifests.
+     *
+     * @param text YAML or JSON, as {@code kubectl get nodes -o yaml} prints it
+     * @throws IllegalArgumentException listing all errors
+     */
+    public static List<Node> read(String text) {
+        List<Node> manifests = NodeFile.read(text);
+        NodeDefinition.of(manifests); // checks that there are enough addresses
+        return manifests;
+    }
+
+    /** Creates nodes for a client that may impersonate them, such as an administrator's. */
+    public static KubeletController impersonated(List<Node> manifests, ContainerRuntime runtime) {
+        return new KubeletController(NodeDefinition.of(manifests), runtime, NodeAccounts.impersonated());
+    }
+
+    /** Creates nodes that authenticate with their own {@linkplain #accounts() tokens}. */
+    public static KubeletController withTokens(List<Node> manifests, ContainerRuntime runtime) {
+        List<NodeDefinition> all = NodeDefinition.of(manifests);
+        return new KubeletController(
+                all,
+                runtime,
+                NodeAccounts.withTokens(all.stream().map(NodeDefinition::name).toList()));
+    }
+
+    /** Returns the pools that have spare nodes. */
+    public List<NodePool> pools() {
+        return NodePool.of(all.stream()
+                .map(nodeDefinition -> nodeDefinition.register("", runtime, Instant.EPOCH))
+                .toList());
+    }
+
+    /** Makes a pool's node join the cluster within seconds. */
+    public void join(String node) {
+        joining.add(node);
+        waiting.remove(node);
+    }
+
+    /** Records that a pool's node has left, so that it can join again. */
+    public void leave(String node) {
+        waiting.add(node);
+    }
+
+    boolean isWaiting(String node) {
+        return waiting.contains(node);
+    }
+
+    public NodeAccounts accounts() {
+        return accounts;
+    }
+
+    /** Returns whether the node has a simulated fault, or had one until now. */
+    private static boolean isTroubled(Node node) {
+        return NodeFault.of(node) != NodeFault.NONE
+                || node.getStatus() != null
+                        && node.getStatus().getConditions().stream()
+                                .anyMatch(each -> each.getType().equals("Ready") != "True".equals(each.getStatus()));
+    }
+
+    /**
+     * Describes the nodes that have not yet registered with this process's kubelet endpoint. Only the leader registers
+     * nodes, possibly from other manifests, so any node suffices on a standby.
+     */
+    private Optional<String> unregistered(Cache<Node> nodes, KubeletEndpoint kubeletEndpoint, boolean leading) {
+        if (!leading && nodes.size() > 0) {
+            return Optional.empty();
+        }
+        List<String> names = all.stream()
+                .map(NodeDefinition::name)
+                .filter(name -> !isWaiting(name))
+                .filter(name -> {
+                    Optional<Node> node = nodes.get(new Key(null, name));
+                    return !isSilent(node) && node.filter(kubeletEndpoint::isIn).isEmpty();
+                })
+                .toList();
+        return names.stream()
+                .findFirst()
+                .map(first -> "Node " + first + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : ""));
+    }
+
+    private static boolean isSilent(Optional<Node> node) {
+        return node.filter(present -> NodeFault.of(present) == NodeFault.KUBELET)
+                .isPresent();
+    }
+
+    @Override
+    public String name() {
+        return "node";
+    }
+
+    @Override
+    public Reconciler start(Cluster cluster) {
+        Map<String, NodeDefinition> machines = new HashMap<>();
+        all.forEach(nodeDefinition -> machines.put(nodeDefinition.name(), nodeDefinition));
+        Predicate<Pod> isHere = pod -> machines.containsKey(pod.getSpec().getNodeName());
+        Cache<Pod> pods = cluster.watch(Pod.class, pod -> isHere.test(pod) ? Key.of(pod) : null);
+        Cache<Node> nodes = cluster.watch(
+                Node.class,
+                node -> machines.containsKey(node.getMetadata().getName()) && isTroubled(node) ? Key.of(node) : null);
+        NodeClients clients = new NodeClients(cluster, accounts);
+        KubeletEndpoint kubeletEndpoint = KubeletEndpoint.open(cluster, clients, runtime, pods, isHere);
+        NodeHeartbeats heartbeat =
+                new NodeHeartbeats(cluster, clients, nodes, runtime, kubeletEndpoint, machines.size());
+        PodSynchronizer podSynchronizer = new PodSynchronizer(cluster, clients::of, runtime);
+        PodIpAllocator addresses = new PodIpAllocator(machines, pods);
+        PodAdmitter podAdmitter = new PodAdmitter(pods, nodes);
+        Evictions evictions = new Evictions(
+                pods, podSynchronizer, addresses, () -> kubeletEndpoint.access().usage());
+        machines.keySet().forEach(name -> cluster.enqueue(new Key(null, name)));
+        ControlPlaneCluster.of(cluster)
+                .addStartupCheck(() -> unregistered(nodes, kubeletEndpoint, cluster.isLeading()));
+        return key -> {
+            NodeDefinition nodeDefinition = key.namespace() == null ? machines.get(key.name()) : null;
+            if (nodeDefinition == null) {
+                return pods.get(key)
+                        .filter(isHere)
+                        .map(pod ->
+                                isSilent(nodes.get(new Key(null, pod.getSpec().getNodeName())))
+                                        ? Result.requeueAfter(JOINING)
+                                        : podAdmitter
+                                                .check(pod)
+                                                .map(rejection -> evictions.makeRoom(pod, podAdmitter.missing(pod))
+                                                        ? Result.requeueAfter(MAKING_ROOM)
+                                                        : podSynchronizer.reject(pod, rejection))
+                                                .orElseGet(() -> podSynchronizer.attend(pod, addresses.of(pod))))
+                        .orElse(Result.done());
+            }
+            if (joining.remove(nodeDefinition.name())) {
+                heartbeat.forget(nodeDefinition); // it may have been deleted
+            }
+            if (isWaiting(nodeDefinition.name()) && nodes.get(key).isEmpty()) {
+                heartbeat.forget(nodeDefinition);
+                return Result.requeueAfter(JOINING);
+            }
+            Result next = heartbeat.beat(nodeDefinition);
+            nodes.get(key).ifPresent(node -> evictions.relieve(node, cluster.now()));
+            return next;
+        };
+    }
+}

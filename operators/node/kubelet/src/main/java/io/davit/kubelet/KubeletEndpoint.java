@@ -1,0 +1,133 @@
+package io.davit.kubelet;
+
+import io.davit.kubelet.access.ClusterView;
+import io.davit.kubelet.access.PodAccess;
+import io.davit.kubelet.server.KubeletApi;
+import io.davit.kubelet.server.KubeletServer;
+import io.davit.network.state.NetworkInformers;
+import io.davit.network.state.NetworkState;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.pki.Pem;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeAddress;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.NodeDaemonEndpoints;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.internal.CertUtils;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The kubelet endpoint that all nodes of this process share: one local port, with a distinct host name per node.
+ *
+ * @param fingerprint the fingerprint of the serving certificate
+ * @param access access to the nodes' containers
+ */
+record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
+
+    private static final String CERTIFICATE = "davit.io/kubelet-certificate";
+    private static final String NAMED = "InternalDNS";
+
+    /**
+     * @param isHere tests whether a pod is on a node of this process
+     */
+    static KubeletEndpoint open(
+            Cluster cluster, NodeClients clients, ContainerRuntime runtime, Cache<Pod> pods, Predicate<Pod> isHere) {
+        ClusterView around = new Around(cluster, clients, NetworkInformers.of(cluster), pods, isHere);
+        PodAccess access = runtime.access(around);
+        KubeletApi paths = new KubeletApi(around, access);
+        KubeletServer server =
+                KubeletServer.start(paths, authorities(cluster.client().getConfiguration()));
+        cluster.onStop(server);
+        return new KubeletEndpoint(server.port(), server.fingerprint(), access);
+    }
+
+    private record Around(
+            Cluster cluster, NodeClients clients, NetworkInformers live, Cache<Pod> watched, Predicate<Pod> isHere)
+            implements ClusterView {
+
+        @Override
+        public ClusterClient api(String node) {
+            return clients.of(node).api();
+        }
+
+        @Override
+        public Collection<Pod> pods() {
+            return watched.all();
+        }
+
+        @Override
+        public Optional<Pod> pod(String namespace, String name) {
+            return watched.get(new Key(namespace, name)).filter(isHere);
+        }
+
+        @Override
+        public NetworkState network() {
+            return live.state();
+        }
+
+        @Override
+        public Instant now() {
+            return cluster.now();
+        }
+
+        @Override
+        public void changed(Pod pod) {
+            cluster.enqueue(Key.of(pod));
+        }
+    }
+
+    /** Returns the client CAs. As in other clusters, the API server's CA also signs its clients' certificates. */
+    private static List<X509Certificate> authorities(Config config) {
+        try (InputStream in = CertUtils.getInputStreamFromDataOrFile(config.getCaCertData(), config.getCaCertFile())) {
+            return in == null ? List.of() : Pem.certificates(in.readAllBytes());
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException("cannot read the API server's CA certificate: " + e.getMessage(), e);
+        }
+    }
+
+    private static String host(Node node) {
+        return node.getMetadata().getName() + ".localhost";
+    }
+
+    boolean isIn(Node node) {
+        Map<String, String> annotations = node.getMetadata().getAnnotations();
+        NodeDaemonEndpoints endpoints = node.getStatus().getDaemonEndpoints();
+        return annotations != null
+                && fingerprint.equals(annotations.get(CERTIFICATE))
+                && endpoints != null
+                && endpoints.getKubeletEndpoint() != null
+                && endpoints.getKubeletEndpoint().getPort() == port;
+    }
+
+    /** Returns the Node with this endpoint advertised. */
+    Node in(Node node) {
+        List<NodeAddress> others = node.getStatus().getAddresses().stream()
+                .filter(address -> !address.getType().equals(NAMED))
+                .toList();
+        return new NodeBuilder(node)
+                .editMetadata()
+                .addToAnnotations(Map.of(CERTIFICATE, fingerprint))
+                .endMetadata()
+                .editStatus()
+                .withAddresses(others)
+                .addNewAddress(host(node), NAMED)
+                .withNewDaemonEndpoints()
+                .withNewKubeletEndpoint(port)
+                .endDaemonEndpoints()
+                .endStatus()
+                .build();
+    }
+}

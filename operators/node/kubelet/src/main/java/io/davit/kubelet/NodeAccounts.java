@@ -1,0 +1,64 @@
+package io.davit.kubelet;
+
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * The identities of nodes at the API server: each is {@code system:node:NAME} in the group {@code system:nodes}.
+ *
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/node/">Node authorization</a>
+ */
+public final class NodeAccounts {
+
+    /** The group of all nodes. */
+    public static final String GROUP = "system:nodes";
+
+    private final Map<String, String> tokens;
+
+    private NodeAccounts(Map<String, String> tokens) {
+        this.tokens = tokens;
+    }
+
+    /** Gives each node its own token, valid for the life of the process. */
+    static NodeAccounts withTokens(List<String> nodes) {
+        Map<String, String> tokens = new TreeMap<>();
+        nodes.forEach(node -> tokens.put(node, UUID.randomUUID().toString()));
+        return new NodeAccounts(tokens);
+    }
+
+    /** Impersonates each node with the agents' client. */
+    static NodeAccounts impersonated() {
+        return new NodeAccounts(Map.of());
+    }
+
+    public static String user(String node) {
+        return "system:node:" + node;
+    }
+
+    /** Returns the tokens by node name; empty if nodes are impersonated. */
+    public Map<String, String> tokens() {
+        return Map.copyOf(tokens);
+    }
+
+    /** Returns an interceptor that authenticates requests as the node. */
+    Interceptor of(String node) {
+        String token = tokens.get(node);
+        return new Interceptor() {
+            @Override
+            public void before(BasicBuilder request, HttpRequest sent, RequestTags tags) {
+                if (token != null) {
+                    request.setHeader(TokenRefreshInterceptor.AUTHORIZATION, "Bearer " + token);
+                } else {
+                    request.setHeader("Impersonate-User", user(node));
+                    request.setHeader("Impersonate-Group", GROUP);
+                }
+            }
+        };
+    }
+}

@@ -1,0 +1,38 @@
+package io.davit.kubelet;
+
+import io.davit.operator.Events;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.runtime.api.ClientVariant;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The nodes' API clients, each with only its node's permissions. */
+final class NodeClients {
+
+    private final Cluster cluster;
+    private final NodeAccounts accounts;
+    private final Map<String, NodeClient> clients = new ConcurrentHashMap<>();
+
+    record NodeClient(ClusterClient api, Events events) {}
+
+    NodeClients(Cluster cluster, NodeAccounts accounts) {
+        this.cluster = cluster;
+        this.accounts = accounts;
+    }
+
+    NodeClient of(String node) {
+        return clients.computeIfAbsent(node, this::connect);
+    }
+
+    private NodeClient connect(String node) {
+        // A node token replaces the client's own token; impersonation is added to it.
+        String name = accounts.tokens().isEmpty() ? "impersonation" : TokenRefreshInterceptor.NAME;
+        KubernetesClient client = ClientVariant.of(cluster.client(), name, accounts.of(node));
+        return new NodeClient(
+                cluster.api().through(client), ControlPlaneCluster.of(cluster).eventsThrough(client));
+    }
+}

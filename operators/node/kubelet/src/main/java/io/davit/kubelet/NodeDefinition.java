@@ -1,0 +1,146 @@
+package io.davit.kubelet;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * The definition from which a simulated node registers itself.
+ *
+ * @param manifest the node's name and overrides; all other fields get defaults
+ */
+record NodeDefinition(Node manifest, AddressRange addresses) {
+
+    private static final String PODS = "pods";
+    private static final String HOST_NAME = "kubernetes.io/hostname";
+    private static final String SYSTEM = "kubernetes.io/os";
+    private static final String ARCHITECTURE = "kubernetes.io/arch";
+    private static final Quantity ROOM = new Quantity("110");
+    private static final Map<String, Quantity> CAPACITY = Map.of(
+            "cpu",
+            new Quantity("32"),
+            "memory",
+            new Quantity("256Gi"),
+            "ephemeral-storage",
+            new Quantity("1Ti"),
+            PODS,
+            ROOM);
+
+    static List<NodeDefinition> of(List<Node> manifests) {
+        List<AddressRange> ranges =
+                AddressRange.of(manifests.stream().map(NodeDefinition::room).toList());
+        return IntStream.range(0, ranges.size())
+                .mapToObj(i -> new NodeDefinition(manifests.get(i), ranges.get(i)))
+                .toList();
+    }
+
+    /** Returns the node's pod capacity. */
+    private static int room(Node manifest) {
+        Quantity pods = manifest.getStatus().getCapacity().getOrDefault(PODS, ROOM);
+        return pods.getNumericalAmount()
+                .min(BigDecimal.valueOf(Integer.MAX_VALUE))
+                .intValue();
+    }
+
+    String name() {
+        return manifest.getMetadata().getName();
+    }
+
+    /** Returns whether an administrator supplied the manifest. A node may not set every label on itself. */
+    boolean isDescribed() {
+        return !manifest.getMetadata().getLabels().isEmpty()
+                || !manifest.getSpec().getTaints().isEmpty();
+    }
+
+    /** Returns the labels to register with. The host name label is always the node's name. */
+    Map<String, String> labels() {
+        Map<String, String> wanted = manifest.getMetadata().getLabels();
+        String system = wanted.getOrDefault(SYSTEM, "linux");
+        String architecture = wanted.getOrDefault(ARCHITECTURE, "amd64");
+        Map<String, String> labels = new TreeMap<>(Map.of(SYSTEM, system, ARCHITECTURE, architecture));
+        labels.put("beta." + SYSTEM, system);
+        labels.put("beta." + ARCHITECTURE, architecture);
+        labels.putAll(wanted);
+        labels.put(HOST_NAME, name());
+        return labels;
+    }
+
+    /** Returns the node with the capacity and features of its manifest. */
+    Node sized(Node node) {
+        Map<String, Quantity> sizes = manifest.getStatus().getCapacity();
+        return new NodeBuilder(node)
+                .editStatus()
+                .addToCapacity(sizes)
+                .addToAllocatable(sizes)
+                .addToAllocatable(manifest.getStatus().getAllocatable())
+                .withDeclaredFeatures(manifest.getStatus().getDeclaredFeatures())
+                .endStatus()
+                .build();
+    }
+
+    /**
+     * Returns the Node to register.
+     *
+     * @param version the kubelet version, which equals the API server's
+     */
+    Node register(String version, ContainerRuntime runtime, Instant now) {
+        Map<String, String> labels = labels();
+        return sized(new NodeBuilder(manifest)
+                .editMetadata()
+                .withLabels(labels)
+                .endMetadata()
+                .editSpec()
+                .withPodCIDR(addresses.block())
+                .withPodCIDRs(addresses.block())
+                .endSpec()
+                .withNewStatus()
+                .addNewAddress(addresses.node(), "InternalIP")
+                .addNewAddress(name(), "Hostname")
+                .withCapacity(CAPACITY)
+                .withAllocatable(CAPACITY)
+                .withConditions(conditions(now))
+                .withNewNodeInfo()
+                .withArchitecture(labels.get(ARCHITECTURE))
+                .withOperatingSystem(labels.get(SYSTEM))
+                .withOsImage("Simulated")
+                .withKernelVersion("")
+                .withMachineID(name())
+                .withSystemUUID(name())
+                .withBootID(name())
+                .withContainerRuntimeVersion(runtime.version())
+                .withKubeletVersion(version)
+                .withKubeProxyVersion("")
+                .endNodeInfo()
+                .endStatus()
+                .build());
+    }
+
+    /** Returns the conditions of a healthy node, with {@code Ready} last. */
+    static List<NodeCondition> conditions(Instant now) {
+        return List.of(
+                condition(
+                        "MemoryPressure", "KubeletHasSufficientMemory", "kubelet has sufficient memory available", now),
+                condition("DiskPressure", "KubeletHasNoDiskPressure", "kubelet has no disk pressure", now),
+                condition("PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available", now),
+                condition("Ready", "KubeletReady", "kubelet is posting ready status", now));
+    }
+
+    private static NodeCondition condition(String type, String reason, String message, Instant now) {
+        return new NodeConditionBuilder()
+                .withType(type)
+                .withStatus(type.equals("Ready") ? "True" : "False")
+                .withReason(reason)
+                .withMessage(message)
+                .withLastHeartbeatTime(ContainerLifecycle.text(now))
+                .withLastTransitionTime(ContainerLifecycle.text(now))
+                .build();
+    }
+}

@@ -1,0 +1,231 @@
+package io.davit.kubelet;
+
+import io.davit.model.configuration.Section;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import io.davit.model.json.Json;
+import io.davit.model.name.Labels;
+import io.davit.model.name.Names;
+import io.davit.model.quantity.QuantityFormatException;
+import io.davit.model.text.YamlTabs;
+import io.davit.operator.runtime.match.Taints;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Taint;
+import io.fabric8.kubernetes.api.model.TaintBuilder;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import tools.jackson.databind.JsonNode;
+
+/** Parses the nodes to simulate: one or more {@code v1} Nodes, as {@code kubectl get nodes -o yaml} prints them. */
+final class NodeFile {
+
+    /**
+     * Expands a manifest into this many nodes, numbered from 1. A range such as {@code 1-5} defines an autoscaled pool.
+     */
+    private static final String COUNT = "simulated.davit.io/count";
+
+    private static final Pattern NUMBERS = Pattern.compile("([0-9]{1,5})(?:-([0-9]{1,5}))?");
+    private static final Set<String> LISTS = Set.of("List", "NodeList");
+    private static final List<String> EFFECTS =
+            List.of(Taints.NO_SCHEDULE, Taints.PREFER_NO_SCHEDULE, Taints.NO_EXECUTE);
+
+    private final FieldErrors errors = new FieldErrors();
+    private final List<Node> nodes = new ArrayList<>();
+    private final Set<String> names = new HashSet<>();
+
+    private NodeFile() {}
+
+    /**
+     * @throws IllegalArgumentException listing all errors
+     */
+    static List<Node> read(String text) {
+        NodeFile file = new NodeFile();
+        file.readAll(documents(text));
+        if (!file.errors.isEmpty()) {
+            throw new IllegalArgumentException(file.errors.inOneLine());
+        }
+        if (file.nodes.isEmpty()) {
+            throw new IllegalArgumentException("it contains no Node");
+        }
+        return file.nodes;
+    }
+
+    private static List<JsonNode> documents(String text) {
+        List<JsonNode> documents = new ArrayList<>();
+        try {
+            for (Object document : new Load(LoadSettings.builder()
+                            .setCodePointLimit(Integer.MAX_VALUE) // a large cluster's nodes take many megabytes
+                            .build())
+                    .loadAllFromString(YamlTabs.toSpaces(text))) {
+                if (document != null) {
+                    documents.add(Json.mapper().valueToTree(document));
+                }
+            }
+            return documents;
+        } catch (MarkedYamlEngineException e) {
+            int line = e.getProblemMark().map(Mark::getLine).orElse(0) + 1;
+            throw new IllegalArgumentException("it is not valid YAML: line " + line + ": " + e.getProblem(), e);
+        } catch (YamlEngineException e) {
+            throw new IllegalArgumentException("it is not valid YAML: " + e.getMessage(), e);
+        }
+    }
+
+    private void readAll(List<JsonNode> documents) {
+        for (int i = 0; i < documents.size(); i++) {
+            FieldPath path = documents.size() == 1 ? FieldPath.root() : FieldPath.of("document " + (i + 1));
+            Section document = new Section(documents.get(i), path, errors);
+            String kind = document.text("kind");
+            if (LISTS.contains(kind)) {
+                document.requireKind(kind, "v1");
+                ignore(document, "metadata");
+                document.sections("items").forEach(this::node);
+                document.end();
+            } else {
+                node(document);
+            }
+        }
+    }
+
+    private void node(Section manifest) {
+        manifest.requireKind("Node", "v1");
+        Section metadata = manifest.section("metadata");
+        Section spec = manifest.section("spec");
+        Section status = manifest.section("status");
+        manifest.end();
+        Map<String, String> annotations = metadata.textsByName("annotations");
+        Count count = count(metadata, annotations.remove(COUNT));
+        Node node = new NodeBuilder()
+                .withNewMetadata()
+                .withLabels(labels(metadata))
+                .withAnnotations(annotations)
+                .endMetadata()
+                .withNewSpec()
+                .withTaints(spec.sections("taints").stream().map(this::taint).toList())
+                .withUnschedulable(spec.flag("unschedulable") ? true : null)
+                .endSpec()
+                .withNewStatus()
+                .withCapacity(sizes(status.section("capacity")))
+                .withAllocatable(sizes(status.section("allocatable")))
+                .withDeclaredFeatures(status.texts("declaredFeatures"))
+                .endStatus()
+                .build();
+        String name = metadata.requiredText("name");
+        if (count.most() == 0) {
+            add(node, name, metadata);
+        }
+        for (int i = 1; i <= count.most(); i++) {
+            add(count.isPool() ? NodePool.member(node, name, i > count.least()) : node, name + i, metadata);
+        }
+        endWithoutNews(metadata, spec, status);
+    }
+
+    private void add(Node node, String name, Section metadata) {
+        Names.dns1123Subdomain(name).forEach(wrong -> errors.invalid(metadata.at("name"), name, wrong));
+        if (!names.add(name)) {
+            errors.duplicate(metadata.at("name"), name);
+        }
+        nodes.add(new NodeBuilder(node)
+                .editMetadata()
+                .withName(name)
+                .endMetadata()
+                .build());
+    }
+
+    private record Count(int least, int most) {
+
+        /** The count of a single, unnumbered node. */
+        static final Count ALONE = new Count(0, 0);
+
+        boolean isPool() {
+            return least < most;
+        }
+    }
+
+    private Count count(Section metadata, @Nullable String text) {
+        if (text == null) {
+            return Count.ALONE;
+        }
+        Matcher numbers = NUMBERS.matcher(text);
+        if (numbers.matches()) {
+            int least = Integer.parseInt(numbers.group(1));
+            int most = numbers.group(2) == null ? least : Integer.parseInt(numbers.group(2));
+            if (most > 0 && least <= most) {
+                return new Count(least, most);
+            }
+        }
+        errors.invalid(
+                metadata.at("annotations").key(COUNT), text, "must be a positive integer or a range such as 1-5");
+        return Count.ALONE;
+    }
+
+    private Map<String, String> labels(Section metadata) {
+        Map<String, String> labels = metadata.textsByName("labels");
+        labels.forEach((key, value) -> {
+            Labels.key(key).forEach(wrong -> errors.invalid(metadata.at("labels"), key, wrong));
+            Labels.value(value)
+                    .forEach(wrong -> errors.invalid(metadata.at("labels").key(key), value, wrong));
+        });
+        return labels;
+    }
+
+    private Taint taint(Section taint) {
+        String effect = taint.text("effect");
+        if (!EFFECTS.contains(effect)) {
+            errors.notSupported(taint.at("effect"), effect, EFFECTS);
+        }
+        Taint read = new TaintBuilder()
+                .withKey(taint.requiredText("key"))
+                .withValue(taint.textOrNull("value"))
+                .withEffect(effect)
+                .build();
+        ignore(taint, "timeAdded");
+        taint.end();
+        return read;
+    }
+
+    private Map<String, Quantity> sizes(Section sizes) {
+        Map<String, Quantity> read = new TreeMap<>();
+        for (String name : sizes.names()) {
+            String text = sizes.textOrNumber(name);
+            try {
+                io.davit.model.quantity.Quantity.parse(text);
+                read.put(name, new Quantity(text));
+            } catch (QuantityFormatException e) {
+                errors.invalid(sizes.at(name), text, e.message());
+            }
+        }
+        return read;
+    }
+
+    /** Ignores the fields that a cluster populates and a simulated node reports itself, then rejects unknown fields. */
+    private static void endWithoutNews(Section metadata, Section spec, Section status) {
+        ignore(metadata, "creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid");
+        ignore(metadata, "finalizers", "ownerReferences");
+        ignore(spec, "configSource", "externalID", "podCIDR", "podCIDRs", "providerID");
+        ignore(status, "addresses", "conditions", "config", "daemonEndpoints", "features");
+        ignore(status, "images", "nodeInfo", "phase", "runtimeHandlers", "volumesAttached", "volumesInUse");
+        metadata.end();
+        spec.end();
+        status.end();
+    }
+
+    private static void ignore(Section section, String... names) {
+        for (String name : names) {
+            section.has(name);
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package io.davit.kubelet;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Result;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
+import io.fabric8.kubernetes.api.model.Taint;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Registers nodes and sends their heartbeats: every ten seconds, or less often if there are many nodes.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/architecture/nodes/#node-heartbeats">Node heartbeats</a>
+ */
+final class NodeHeartbeats {
+
+    private static final String JSON = "application/json";
+    private static final String MANAGER = "?fieldManager=kubelet";
+    private static final Duration USUAL = Duration.ofSeconds(10);
+
+    /** Scales the interval with the number of nodes; a thousand would otherwise occupy a CPU core. */
+    private static final Duration PER_NODE = Duration.ofMillis(100);
+
+    private final Cluster cluster;
+    private final NodeClients clients;
+    private final Cache<Node> nodes;
+    private final ContainerRuntime runtime;
+    private final KubeletEndpoint kubeletEndpoint;
+    private final Duration interval;
+    private final Set<String> registered = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param count the number of nodes in this process
+     */
+    NodeHeartbeats(
+            Cluster cluster,
+            NodeClients clients,
+            Cache<Node> nodes,
+            ContainerRuntime runtime,
+            KubeletEndpoint kubeletEndpoint,
+            int count) {
+        this.cluster = cluster;
+        this.clients = clients;
+        this.nodes = nodes;
+        this.runtime = runtime;
+        this.kubeletEndpoint = kubeletEndpoint;
+        Duration slow = PER_NODE.multipliedBy(count);
+        this.interval = slow.compareTo(USUAL) > 0 ? slow : USUAL;
+    }
+
+    /** Sends a heartbeat. A deleted Node is not registered again until the process restarts. */
+    Result beat(NodeDefinition nodeDefinition) {
+        Node present = nodes.get(new Key(null, nodeDefinition.name())).orElse(null);
+        if (present != null && NodeFault.of(present) == NodeFault.KUBELET) {
+            return Result.requeueAfter(interval);
+        }
+        if (registered.add(nodeDefinition.name())) {
+            begin(nodeDefinition, present);
+        } else if (present != null && !isRight(present)) {
+            report(nodeDefinition, present);
+        } else if (present == null) {
+            return Result.requeueAfter(interval);
+        }
+        NodeLease.renew(api(nodeDefinition), nodeDefinition.name(), interval, cluster.now());
+        return Result.requeueAfter(interval);
+    }
+
+    /** Forgets a node that is not in the cluster, so that it registers when it joins. */
+    void forget(NodeDefinition nodeDefinition) {
+        registered.remove(nodeDefinition.name());
+    }
+
+    private void begin(NodeDefinition nodeDefinition, @Nullable Node present) {
+        try {
+            if (present == null) {
+                String version = cluster.client().getKubernetesVersion().getGitVersion();
+                Node node = kubeletEndpoint.in(nodeDefinition.register(version, runtime, cluster.now()));
+                ClusterClient api = nodeDefinition.isDescribed() ? cluster.api() : api(nodeDefinition);
+                api.send("POST", "/api/v1/nodes" + MANAGER, JSON, node);
+            } else {
+                report(nodeDefinition, nodeDefinition.sized(describe(nodeDefinition, present)));
+            }
+        } catch (RuntimeException e) {
+            registered.remove(nodeDefinition.name());
+            throw e;
+        }
+    }
+
+    /**
+     * Applies the node's manifest, which may have changed since the last start. Additions by other clients are kept.
+     */
+    private Node describe(NodeDefinition nodeDefinition, Node present) {
+        if (!nodeDefinition.isDescribed()) {
+            return present;
+        }
+        List<Taint> taints = new ArrayList<>(nodeDefinition.manifest().getSpec().getTaints());
+        present.getSpec().getTaints().stream()
+                .filter(taint -> taints.stream().noneMatch(wanted -> isSame(wanted, taint)))
+                .forEach(taints::add);
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata").set("labels", cluster.api().toTree(nodeDefinition.labels()));
+        patch.putObject("spec").set("taints", cluster.api().toTree(taints));
+        return cluster.api().merge(Node.class, present.getMetadata(), patch, "kubelet");
+    }
+
+    private static boolean isSame(Taint one, Taint other) {
+        return one.getKey().equals(other.getKey()) && one.getEffect().equals(other.getEffect());
+    }
+
+    private void report(NodeDefinition nodeDefinition, Node present) {
+        Node well = kubeletEndpoint.in(new NodeBuilder(present)
+                .editOrNewStatus()
+                .withConditions(wellAgain(present))
+                .endStatus()
+                .build());
+        String path = Kind.of(Node.class).path(null, nodeDefinition.name()) + "/status" + MANAGER;
+        api(nodeDefinition).send("PUT", path, JSON, well);
+    }
+
+    private ClusterClient api(NodeDefinition nodeDefinition) {
+        return clients.of(nodeDefinition.name()).api();
+    }
+
+    private boolean isRight(Node node) {
+        return isWell(node) && kubeletEndpoint.isIn(node);
+    }
+
+    /** Returns whether the node's own conditions are up to date, ignoring those that other clients added. */
+    private boolean isWell(Node node) {
+        return statuses(node.getStatus().getConditions()).containsAll(statuses(conditions(node)));
+    }
+
+    private static List<String> statuses(List<NodeCondition> conditions) {
+        return conditions.stream()
+                .map(each -> each.getType() + "=" + each.getStatus())
+                .toList();
+    }
+
+    private List<NodeCondition> conditions(Node node) {
+        return NodeFault.of(node).in(NodeDefinition.conditions(cluster.now()));
+    }
+
+    private List<NodeCondition> wellAgain(Node node) {
+        return conditions(node).stream()
+                .map(wanted -> node.getStatus().getConditions().stream()
+                        .filter(each -> each.getType().equals(wanted.getType())
+                                && Objects.equals(each.getStatus(), wanted.getStatus()))
+                        .findFirst()
+                        .map(same -> new NodeConditionBuilder(wanted)
+                                .withLastTransitionTime(same.getLastTransitionTime())
+                                .build())
+                        .orElse(wanted))
+                .toList();
+    }
+}

@@ -1,0 +1,158 @@
+package io.davit.kubelet;
+
+import io.davit.kubelet.access.PodContainers;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodConditionBuilder;
+import io.fabric8.kubernetes.api.model.PodReadinessGate;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the pod conditions that the kubelet owns. They are listed after those of other controllers. */
+final class PodConditions {
+
+    private static final String READY = "Ready";
+    private static final String CONTAINERS_READY = "ContainersReady";
+    private static final String INITIALIZED = "Initialized";
+    private static final String SANDBOX = "PodReadyToStartContainers";
+    private static final String SCHEDULED = "PodScheduled";
+    private static final String DISRUPTED = "DisruptionTarget";
+    private static final Set<String> OWN = Set.of(SANDBOX, INITIALIZED, READY, CONTAINERS_READY, SCHEDULED);
+
+    private final Pod pod;
+    private final List<PodCondition> before;
+    private final Instant now;
+
+    private PodConditions(Pod pod, List<PodCondition> before, Instant now) {
+        this.pod = pod;
+        this.before = before;
+        this.now = now;
+    }
+
+    /** The reason why a condition is false. */
+    private record Lack(String reason, @Nullable String message) {}
+
+    /**
+     * Returns the pod's conditions.
+     *
+     * @param status the current containers and phase, with the previous conditions
+     */
+    static List<PodCondition> of(Pod pod, PodStatus status, boolean initialized, Instant now) {
+        PodConditions conditions = new PodConditions(pod, status.getConditions(), now);
+        List<PodCondition> all = new ArrayList<>();
+        status.getConditions().stream()
+                .filter(each -> !OWN.contains(each.getType()))
+                .forEach(all::add);
+        Optional<Lack> containers = containersLack(pod, status);
+        boolean hasSandbox = !PodLifecycle.isFinal(status.getPhase()) && status.getPodIP() != null;
+        all.add(conditions.of(SANDBOX, hasSandbox ? Optional.empty() : Optional.of(new Lack("", null))));
+        all.add(conditions.of(INITIALIZED, initialized ? Optional.empty() : Optional.of(uninitialized(pod, status))));
+        if (status.getPhase().equals("Succeeded")) {
+            all.getLast().setReason("PodCompleted");
+        }
+        all.add(conditions.of(READY, containers.or(() -> gatesLack(pod, status))));
+        all.add(conditions.of(CONTAINERS_READY, containers));
+        all.add(conditions.of(SCHEDULED, Optional.empty()));
+        return all;
+    }
+
+    /** Returns the conditions of a pod that its node terminated. */
+    static List<PodCondition> disrupted(Pod pod, PodStatus status, String message, Instant now) {
+        List<PodCondition> all = of(pod, status, true, now);
+        all.removeIf(each -> each.getType().equals(DISRUPTED));
+        all.addFirst(new PodConditionBuilder()
+                .withType(DISRUPTED)
+                .withStatus("True")
+                .withReason("TerminationByKubelet")
+                .withMessage(message)
+                .withLastTransitionTime(ContainerLifecycle.text(now))
+                .withObservedGeneration(pod.getMetadata().getGeneration())
+                .build());
+        return all;
+    }
+
+    private PodCondition of(String type, Optional<Lack> lack) {
+        String status = lack.isEmpty() ? "True" : "False";
+        String since = before.stream()
+                .filter(each -> each.getType().equals(type) && status.equals(each.getStatus()))
+                .map(PodCondition::getLastTransitionTime)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseGet(() -> ContainerLifecycle.text(now));
+        return new PodConditionBuilder()
+                .withType(type)
+                .withStatus(status)
+                .withReason(lack.map(Lack::reason)
+                        .filter(reason -> !reason.isEmpty())
+                        .orElse(null))
+                .withMessage(lack.map(Lack::message).orElse(null))
+                .withLastTransitionTime(since)
+                .withObservedGeneration(pod.getMetadata().getGeneration())
+                .build();
+    }
+
+    private static Optional<Lack> containersLack(Pod pod, PodStatus status) {
+        if (status.getPhase().equals("Succeeded")) {
+            return Optional.of(new Lack("PodCompleted", null));
+        }
+        if (status.getPhase().equals("Failed")) {
+            return Optional.of(new Lack("PodFailed", null));
+        }
+        Set<String> ready = Stream.concat(
+                        status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                .filter(each -> Boolean.TRUE.equals(each.getReady()))
+                .map(ContainerStatus::getName)
+                .collect(Collectors.toSet());
+        List<String> unready = PodContainers.longRunning(pod)
+                .map(Container::getName)
+                .filter(name -> !ready.contains(name))
+                .toList();
+        return unready.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Lack(
+                        "ContainersNotReady", "containers with unready status: [" + String.join(" ", unready) + "]"));
+    }
+
+    private static Optional<Lack> gatesLack(Pod pod, PodStatus status) {
+        List<String> wrong = new ArrayList<>();
+        for (PodReadinessGate gate : pod.getSpec().getReadinessGates()) {
+            String type = gate.getConditionType();
+            Optional<PodCondition> condition = status.getConditions().stream()
+                    .filter(each -> each.getType().equals(type))
+                    .findFirst();
+            if (condition.isEmpty()) {
+                wrong.add("corresponding condition of pod readiness gate \"%s\" does not exist.".formatted(type));
+            } else if (!condition.get().getStatus().equals("True")) {
+                wrong.add("the status of pod readiness gate \"%s\" is not \"True\", but %s"
+                        .formatted(type, condition.get().getStatus()));
+            }
+        }
+        return wrong.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Lack("ReadinessGatesNotReady", String.join(", ", wrong)));
+    }
+
+    private static Lack uninitialized(Pod pod, PodStatus status) {
+        List<String> incomplete = new ArrayList<>();
+        List<Container> containers = pod.getSpec().getInitContainers();
+        for (int i = 0; i < containers.size(); i++) {
+            if (!PodLifecycle.isDone(
+                    containers.get(i), status.getInitContainerStatuses().get(i))) {
+                incomplete.add(containers.get(i).getName());
+            }
+        }
+        return new Lack(
+                "ContainersNotInitialized",
+                "containers with incomplete status: [" + String.join(" ", incomplete) + "]");
+    }
+}

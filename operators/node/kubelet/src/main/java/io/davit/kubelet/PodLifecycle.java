@@ -1,0 +1,447 @@
+package io.davit.kubelet;
+
+import io.davit.kubelet.access.PodContainers;
+import io.davit.kubelet.configuration.RequiredReferences;
+import io.davit.kubelet.eviction.TerminationReason;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import io.fabric8.kubernetes.api.model.EphemeralContainer;
+import io.fabric8.kubernetes.api.model.HostIP;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodIP;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Computes a pod's next status from its last reported status and the runtime's container states.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/">Pod lifecycle</a>
+ */
+final class PodLifecycle {
+
+    private static final String ALWAYS = "Always";
+    private static final String NEVER = "Never";
+    private static final String CREATING = "ContainerCreating";
+    private static final String INITIALIZING = "PodInitializing";
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(122);
+
+    private final Pod pod;
+    private final PodSpec spec;
+    private final Instant now;
+    private final PodSyncResult podSyncResult = new PodSyncResult();
+    private final ContainerLifecycle containers;
+
+    private final ContainerRuntime runtime;
+
+    private PodLifecycle(
+            Pod pod, Addresses addresses, ContainerRuntime runtime, RequiredReferences references, Instant now) {
+        this.pod = pod;
+        this.spec = pod.getSpec();
+        this.now = now;
+        this.runtime = runtime;
+        this.containers = new ContainerLifecycle(addressed(pod, addresses), runtime, references, now, podSyncResult);
+    }
+
+    /** Returns the pod with the address that it is about to get. */
+    private static Pod addressed(Pod pod, Addresses addresses) {
+        if (pod.getStatus() != null && addresses.pod().equals(pod.getStatus().getPodIP())) {
+            return pod;
+        }
+        PodStatus status = new PodStatusBuilder(pod.getStatus())
+                .withHostIP(addresses.node())
+                .withPodIP(addresses.pod())
+                .build();
+        // A builder would copy the whole spec.
+        return new Pod(pod.getApiVersion(), pod.getKind(), pod.getMetadata(), pod.getSpec(), status);
+    }
+
+    /**
+     * The result of a pod sync.
+     *
+     * @param next when to sync again even if nothing changes
+     * @param over whether the pod is deleted and all its containers have stopped
+     */
+    record Outcome(PodStatus status, List<PodEvent> news, Optional<Instant> next, boolean over) {}
+
+    /** The addresses of the node and of the pod. */
+    record Addresses(String node, String pod) {}
+
+    static Outcome of(
+            Pod pod, Addresses addresses, ContainerRuntime runtime, RequiredReferences references, Instant now) {
+        PodStatus reported = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
+        boolean deleted = pod.getMetadata().getDeletionTimestamp() != null;
+        if (isFinal(reported.getPhase())) {
+            return new Outcome(reported, List.of(), Optional.empty(), deleted);
+        }
+        if (deleted) {
+            PodLifecycle life = new PodLifecycle(pod, addresses, runtime, references, now);
+            Instant deadline = Instant.parse(pod.getMetadata().getDeletionTimestamp());
+            long grace = Objects.requireNonNullElse(pod.getMetadata().getDeletionGracePeriodSeconds(), 0L);
+            PodStatus status = reported.getContainerStatuses().isEmpty()
+                    ? reported
+                    : life.terminate(reported, deadline.minusSeconds(grace), deadline);
+            return life.outcome(status, statuses(status).noneMatch(PodLifecycle::isRunning));
+        }
+        List<PodEvent> lacks = new ArrayList<>();
+        if (reported.getPodIP() == null) {
+            references.volumes(pod).forEach(lack -> lacks.add(PodEvent.warning("FailedMount", lack)));
+        }
+        if (lacks.isEmpty()) {
+            switch (runtime.sandbox(pod, addresses.pod())) {
+                case ContainerRuntime.Prepared(String address) -> {
+                    Addresses given = new Addresses(addresses.node(), address);
+                    PodLifecycle life = new PodLifecycle(pod, given, runtime, references, now);
+                    return life.outcome(life.runContainers(reported, given), false);
+                }
+                case ContainerRuntime.Unprepared(String reason, String message) ->
+                    lacks.add(PodEvent.warning(reason, message));
+            }
+        }
+        PodLifecycle life = new PodLifecycle(pod, addresses, runtime, references, now);
+        return life.outcome(life.waitForSandbox(reported, addresses, lacks), false);
+    }
+
+    private Outcome outcome(PodStatus status, boolean over) {
+        return new Outcome(status, podSyncResult.news(), podSyncResult.next(), over);
+    }
+
+    /**
+     * Terminates a pod on the node's initiative. It fails once its containers have exited, or were killed at the
+     * deadline.
+     */
+    static Outcome end(
+            Pod pod,
+            Addresses addresses,
+            ContainerRuntime runtime,
+            RequiredReferences references,
+            Instant now,
+            TerminationReason why,
+            Instant deadline) {
+        PodLifecycle life = new PodLifecycle(pod, addresses, runtime, references, now);
+        PodStatus reported = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
+        PodStatus status = life.terminate(reported, now, deadline);
+        if (isFinal(status.getPhase())) {
+            status.setPhase("Failed");
+            status.setReason(why.reason());
+            status.setMessage(why.message());
+            status.setConditions(
+                    why.disruption().isEmpty()
+                            ? PodConditions.of(pod, status, wasInitialized(reported), now)
+                            : PodConditions.disrupted(pod, status, why.disruption(), now));
+        }
+        return life.outcome(status, false);
+    }
+
+    /**
+     * Returns the status of a pod without a sandbox: it has no address yet, or has lost its containers with the
+     * sandbox.
+     */
+    private PodStatus waitForSandbox(PodStatus reported, Addresses addresses, List<PodEvent> lacks) {
+        lacks.forEach(podSyncResult::addEvent);
+        podSyncResult.requeueAt(ContainerLifecycle.nextTry(pod, now, LONGEST_PAUSE));
+        if (reported.getPodIP() != null) {
+            PodStatus status = new PodStatusBuilder(reported)
+                    .withInitContainerStatuses(observe(spec.getInitContainers(), reported.getInitContainerStatuses()))
+                    .withContainerStatuses(byName(observe(spec.getContainers(), reported.getContainerStatuses())))
+                    .build();
+            status.setConditions(PodConditions.of(pod, status, !"Pending".equals(status.getPhase()), now));
+            return status;
+        }
+        List<ContainerStatus> first = spec.getInitContainers().stream()
+                .map(container -> ContainerLifecycle.waiting(container, INITIALIZING))
+                .toList();
+        PodStatus status = new PodStatusBuilder(reported)
+                .withPhase("Pending")
+                .withObservedGeneration(pod.getMetadata().getGeneration())
+                .withStartTime(Objects.requireNonNullElse(reported.getStartTime(), ContainerLifecycle.text(now)))
+                .withHostIP(addresses.node())
+                .withHostIPs(new HostIP(addresses.node()))
+                .withInitContainerStatuses(first)
+                .withContainerStatuses(byName(spec.getContainers().stream()
+                        .map(container ->
+                                ContainerLifecycle.waiting(container, first.isEmpty() ? CREATING : INITIALIZING))
+                        .toList()))
+                .build();
+        status.setConditions(PodConditions.of(pod, status, first.isEmpty(), now));
+        return status;
+    }
+
+    private PodStatus runContainers(PodStatus reported, Addresses addresses) {
+        boolean begun = reported.getContainerStatuses().stream()
+                .anyMatch(status -> !hasNeverRun(status)
+                        && (spec.getRestartPolicy().equals(NEVER) || runtime.isInSandbox(pod, status)));
+        boolean complete = isComplete(reported.getContainerStatuses());
+        List<ContainerStatus> first = complete || hasFailedInit(reported.getInitContainerStatuses())
+                ? reported.getInitContainerStatuses()
+                : initialize(reported.getInitContainerStatuses(), begun);
+        boolean initialized = begun || complete || isInitialized(first);
+        List<ContainerStatus> main = new ArrayList<>();
+        for (Container container : spec.getContainers()) {
+            ContainerStatus status = find(reported.getContainerStatuses(), container)
+                    .orElseGet(() -> ContainerLifecycle.waiting(
+                            container, spec.getInitContainers().isEmpty() ? CREATING : INITIALIZING));
+            main.add(
+                    initialized
+                            ? containers.advance(container, status, spec.getRestartPolicy())
+                            : observe(container, status));
+        }
+        if (isComplete(main) || hasFailedInit(first)) {
+            Instant asked = lastEnd(isComplete(main) ? main : failedInit(first).toList());
+            first = stopInReverse(
+                    first,
+                    false,
+                    asked,
+                    asked.plusSeconds(Objects.requireNonNullElse(spec.getTerminationGracePeriodSeconds(), 0L)));
+        }
+        List<ContainerStatus> debugging = new ArrayList<>();
+        for (EphemeralContainer each : spec.getEphemeralContainers()) {
+            Container container = PodContainers.plain(each);
+            debugging.add(containers.advance(
+                    container,
+                    find(reported.getEphemeralContainerStatuses(), container)
+                            .orElseGet(() -> ContainerLifecycle.waiting(container, CREATING)),
+                    NEVER));
+        }
+        String phase = phase(first, initialized, main);
+        PodStatus status = new PodStatusBuilder(reported)
+                .withPhase(phase)
+                .withObservedGeneration(pod.getMetadata().getGeneration())
+                .withStartTime(Objects.requireNonNullElse(reported.getStartTime(), ContainerLifecycle.text(now)))
+                .withHostIP(addresses.node())
+                .withHostIPs(new HostIP(addresses.node()))
+                .withPodIP(addresses.pod())
+                .withPodIPs(new PodIP(addresses.pod()))
+                .withInitContainerStatuses(first)
+                .withContainerStatuses(byName(main))
+                .withEphemeralContainerStatuses(debugging)
+                .build();
+        status.setConditions(PodConditions.of(pod, status, initialized, now));
+        return status;
+    }
+
+    /** Updates the status of a running container without starting any. */
+    private ContainerStatus observe(Container container, ContainerStatus status) {
+        return isRunning(status) ? containers.advance(container, status, NEVER) : status;
+    }
+
+    private List<ContainerStatus> observe(List<Container> all, List<ContainerStatus> reported) {
+        return all.stream()
+                .flatMap(container -> find(reported, container).map(status -> observe(container, status)).stream())
+                .toList();
+    }
+
+    /** Returns whether all app containers have terminated and none will restart. */
+    private boolean isComplete(List<ContainerStatus> main) {
+        String policy = spec.getRestartPolicy();
+        return !main.isEmpty()
+                && !policy.equals(ALWAYS)
+                && main.stream()
+                        .allMatch(status -> exit(status)
+                                .filter(code -> code == 0 || policy.equals(NEVER))
+                                .isPresent());
+    }
+
+    private static Instant lastEnd(List<ContainerStatus> ended) {
+        return ended.stream()
+                .map(status -> Instant.parse(status.getState().getTerminated().getFinishedAt()))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /**
+     * Runs the init containers in order. A regular one must succeed, and a sidecar must start, before the next one
+     * starts.
+     *
+     * @param begun whether app containers have run in this sandbox, in which case a restarting sidecar blocks nothing
+     */
+    private List<ContainerStatus> initialize(List<ContainerStatus> reported, boolean begun) {
+        List<ContainerStatus> statuses = new ArrayList<>();
+        boolean mayBegin = true;
+        for (Container container : spec.getInitContainers()) {
+            ContainerStatus status =
+                    find(reported, container).orElseGet(() -> ContainerLifecycle.waiting(container, INITIALIZING));
+            if (!begun && mustRunAgain(container, status)) {
+                int restarts = status.getRestartCount();
+                status = ContainerLifecycle.waiting(container, INITIALIZING);
+                status.setRestartCount(restarts + 1);
+            }
+            status = mayBegin || begun
+                    ? containers.advance(container, status, restarts(container))
+                    : observe(container, status);
+            statuses.add(
+                    !isSidecar(container) && isDone(container, status)
+                            ? new ContainerStatusBuilder(status).withReady(true).build()
+                            : status);
+            mayBegin &= isDone(container, status);
+        }
+        return statuses;
+    }
+
+    private boolean mustRunAgain(Container init, ContainerStatus status) {
+        return !isSidecar(init)
+                && isDone(init, status)
+                && !spec.getRestartPolicy().equals(NEVER)
+                && !runtime.isInSandbox(pod, status);
+    }
+
+    private String restarts(Container init) {
+        return isSidecar(init) ? ALWAYS : spec.getRestartPolicy().equals(NEVER) ? NEVER : "OnFailure";
+    }
+
+    private boolean isInitialized(List<ContainerStatus> statuses) {
+        for (int i = 0; i < statuses.size(); i++) {
+            if (!isDone(spec.getInitContainers().get(i), statuses.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    static boolean isDone(Container init, ContainerStatus status) {
+        return isSidecar(init)
+                ? Boolean.TRUE.equals(status.getStarted())
+                : status.getState().getTerminated() != null
+                        && status.getState().getTerminated().getExitCode() == 0;
+    }
+
+    private String phase(List<ContainerStatus> first, boolean initialized, List<ContainerStatus> main) {
+        if (!initialized) {
+            return hasFailedInit(first) && first.stream().noneMatch(PodLifecycle::isRunning) ? "Failed" : "Pending";
+        }
+        if (main.stream().anyMatch(PodLifecycle::hasNeverRun)) {
+            return "Pending";
+        }
+        boolean ended = main.stream().allMatch(status -> status.getState().getTerminated() != null);
+        if (!ended || spec.getRestartPolicy().equals(ALWAYS) || first.stream().anyMatch(PodLifecycle::isRunning)) {
+            return "Running";
+        }
+        return ended(main);
+    }
+
+    private static String ended(List<ContainerStatus> main) {
+        return main.stream().allMatch(status -> exit(status).orElse(1) == 0) ? "Succeeded" : "Failed";
+    }
+
+    /** Stops the app containers together, then the sidecars. The phase is final once none is running. */
+    private PodStatus terminate(PodStatus reported, Instant asked, Instant deadline) {
+        List<ContainerStatus> main =
+                byName(stop(spec.getContainers(), reported.getContainerStatuses(), asked, deadline));
+        boolean blocked = main.stream().anyMatch(PodLifecycle::isRunning);
+        List<Container> debugging =
+                spec.getEphemeralContainers().stream().map(PodContainers::plain).toList();
+        PodStatus status = new PodStatusBuilder(reported)
+                .withObservedGeneration(pod.getMetadata().getGeneration())
+                .withContainerStatuses(main)
+                .withInitContainerStatuses(stopInReverse(reported.getInitContainerStatuses(), blocked, asked, deadline))
+                .withEphemeralContainerStatuses(
+                        stop(debugging, reported.getEphemeralContainerStatuses(), asked, deadline))
+                .build();
+        if (statuses(status).noneMatch(PodLifecycle::isRunning)) {
+            status.setPhase(ended(main));
+            if (wasInitialized(reported)) {
+                status.setContainerStatuses(
+                        main.stream().map(ContainerLifecycle::abandoned).toList());
+            }
+        }
+        status.setConditions(PodConditions.of(pod, status, wasInitialized(reported), now));
+        return status;
+    }
+
+    private boolean hasFailedInit(List<ContainerStatus> first) {
+        return failedInit(first).findAny().isPresent();
+    }
+
+    private Stream<ContainerStatus> failedInit(List<ContainerStatus> first) {
+        return spec.getInitContainers().stream()
+                .filter(container -> restarts(container).equals(NEVER))
+                .flatMap(container -> find(first, container).stream())
+                .filter(status -> exit(status).orElse(0) != 0);
+    }
+
+    private static boolean wasInitialized(PodStatus reported) {
+        return reported.getConditions().stream()
+                .noneMatch(each -> each.getType().equals("Initialized") && "False".equals(each.getStatus()));
+    }
+
+    private static List<ContainerStatus> byName(List<ContainerStatus> statuses) {
+        return statuses.stream()
+                .sorted(Comparator.comparing(ContainerStatus::getName))
+                .toList();
+    }
+
+    /**
+     * Stops the init containers in reverse order, one at a time. All their {@code preStop} hooks start at once.
+     *
+     * @param blocked whether app containers are still running
+     */
+    private List<ContainerStatus> stopInReverse(
+            List<ContainerStatus> reported, boolean blocked, Instant asked, Instant deadline) {
+        List<ContainerStatus> statuses = new ArrayList<>();
+        for (Container container : spec.getInitContainers().reversed()) {
+            boolean waits = blocked || statuses.stream().anyMatch(PodLifecycle::isRunning);
+            find(reported, container).ifPresent(status -> {
+                if (waits && isRunning(status)) {
+                    runtime.preStop(pod, container, deadline);
+                }
+                statuses.addFirst(waits ? status : containers.stop(container, status, asked, deadline));
+            });
+        }
+        return statuses;
+    }
+
+    private List<ContainerStatus> stop(
+            List<Container> all, List<ContainerStatus> reported, Instant asked, Instant deadline) {
+        List<ContainerStatus> statuses = new ArrayList<>();
+        for (Container container : all) {
+            find(reported, container)
+                    .ifPresent(status -> statuses.add(containers.stop(container, status, asked, deadline)));
+        }
+        return statuses;
+    }
+
+    static boolean isSidecar(Container init) {
+        return ALWAYS.equals(init.getRestartPolicy());
+    }
+
+    static boolean isFinal(String phase) {
+        return "Succeeded".equals(phase) || "Failed".equals(phase);
+    }
+
+    private static boolean hasNeverRun(ContainerStatus status) {
+        return status.getState().getWaiting() != null
+                && (status.getLastState() == null || status.getLastState().getTerminated() == null);
+    }
+
+    private static boolean isRunning(ContainerStatus status) {
+        return status.getState().getRunning() != null;
+    }
+
+    private static Optional<Integer> exit(ContainerStatus status) {
+        return Optional.ofNullable(status.getState().getTerminated()).map(ContainerStateTerminated::getExitCode);
+    }
+
+    private static Stream<ContainerStatus> statuses(PodStatus status) {
+        return Stream.of(
+                        status.getInitContainerStatuses(),
+                        status.getContainerStatuses(),
+                        status.getEphemeralContainerStatuses())
+                .flatMap(List::stream);
+    }
+
+    private static Optional<ContainerStatus> find(List<ContainerStatus> statuses, Container container) {
+        return statuses.stream()
+                .filter(status -> status.getName().equals(container.getName()))
+                .findFirst();
+    }
+}

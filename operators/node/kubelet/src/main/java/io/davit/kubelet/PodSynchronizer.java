@@ -1,0 +1,174 @@
+package io.davit.kubelet;
+
+import io.davit.kubelet.admission.Rejection;
+import io.davit.kubelet.configuration.ConfigSources;
+import io.davit.kubelet.configuration.RequiredReferences;
+import io.davit.kubelet.eviction.TerminationReason;
+import io.davit.model.name.Simulation;
+import io.davit.operator.Events;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Result;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import io.fabric8.kubernetes.api.model.Preconditions;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** The kubelet's sync logic for the pods that are bound to a node of this process. */
+public final class PodSynchronizer {
+
+    private static final String JSON = "application/json";
+    private static final String MERGE = "application/merge-patch+json";
+    private static final String NAME = "kubelet";
+
+    private final Cluster cluster;
+    private final Function<String, NodeClients.NodeClient> clients;
+    private final ContainerRuntime runtime;
+
+    PodSynchronizer(Cluster cluster, Function<String, NodeClients.NodeClient> clients, ContainerRuntime runtime) {
+        this.cluster = cluster;
+        this.clients = clients;
+        this.runtime = runtime;
+    }
+
+    /**
+     * Creates the agent of one node, for a client that is authenticated as that node and a runtime that assigns pod
+     * IPs.
+     */
+    public static PodSynchronizer ofNode(Cluster cluster, ContainerRuntime runtime) {
+        NodeClients.NodeClient own = new NodeClients.NodeClient(cluster.api(), cluster.events());
+        return new PodSynchronizer(cluster, any -> own, runtime);
+    }
+
+    /**
+     * Syncs a pod to its spec and reports its status.
+     *
+     * @param details adds to the status before it is reported
+     */
+    public Result attend(Pod pod, String nodeAddress, UnaryOperator<PodStatus> details) {
+        PodLifecycle.Outcome outcome =
+                PodLifecycle.of(pod, reported(pod, nodeAddress), runtime, needs(pod), cluster.now());
+        return report(
+                pod,
+                new PodLifecycle.Outcome(
+                        details.apply(outcome.status()), outcome.news(), outcome.next(), outcome.over()));
+    }
+
+    /** Continues to terminate a pod, and marks it as failed once its containers have stopped. */
+    public Result end(Pod pod, String nodeAddress, TerminationReason why, Instant deadline) {
+        return report(
+                pod,
+                PodLifecycle.end(pod, reported(pod, nodeAddress), runtime, needs(pod), cluster.now(), why, deadline));
+    }
+
+    /** Records an Event for a pod. */
+    public void record(Pod pod, Events.Type type, String reason, String message) {
+        client(pod).events().from(NAME).record(pod, type, reason, message);
+    }
+
+    private static PodLifecycle.Addresses reported(Pod pod, String nodeAddress) {
+        String own = pod.getStatus() == null ? null : pod.getStatus().getPodIP();
+        return new PodLifecycle.Addresses(nodeAddress, own == null ? "" : own);
+    }
+
+    Result attend(Pod pod, PodLifecycle.Addresses addresses) {
+        return report(pod, PodLifecycle.of(pod, addresses, runtime, needs(pod), cluster.now()));
+    }
+
+    /** Kills a simulated pod and marks it as failed. */
+    void end(Pod pod, PodLifecycle.Addresses addresses, TerminationReason why) {
+        Instant now = cluster.now();
+        record(pod, Events.Type.WARNING, why.reason(), why.message());
+        report(pod, PodLifecycle.end(pod, addresses, runtime, needs(pod), now, why, now));
+    }
+
+    private RequiredReferences needs(Pod pod) {
+        String namespace = pod.getMetadata().getNamespace();
+        return new RequiredReferences(
+                namespace, ConfigSources.of(api(pod), namespace), Simulation.isSimulated(runtime.version()));
+    }
+
+    /** Marks a pod that was not admitted as failed. */
+    public Result reject(Pod pod, Rejection rejection) {
+        PodStatus status = new PodStatusBuilder(pod.getStatus())
+                .withPhase("Failed")
+                .withReason(rejection.reason())
+                .withMessage("Pod was rejected: " + rejection.message())
+                .withStartTime(ContainerLifecycle.text(cluster.now()))
+                .withObservedGeneration(pod.getMetadata().getGeneration())
+                .build();
+        PodEvent podEvent = PodEvent.warning(rejection.reason(), rejection.message());
+        report(pod, new PodLifecycle.Outcome(status, List.of(podEvent), Optional.empty(), false));
+        return Result.done();
+    }
+
+    private Result report(Pod pod, PodLifecycle.Outcome outcome) {
+        try {
+            boolean changed = !outcome.status().equals(pod.getStatus());
+            if (changed) {
+                api(pod).send("PATCH", path(pod) + "/status?fieldManager=" + NAME, MERGE, patch(pod, outcome.status()));
+            }
+            outcome.news().forEach(each -> record(pod, each.type(), each.reason(), each.message()));
+            if (outcome.over() && !changed) { // otherwise the status update requeues the pod
+                delete(pod);
+            }
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != 404 && e.getCode() != 409) {
+                throw e; // otherwise the pod was modified or deleted, which requeues it
+            }
+        }
+        return outcome.next()
+                .map(time -> Result.requeueAfter(Duration.between(cluster.now(), time)))
+                .orElse(Result.done());
+    }
+
+    /**
+     * Returns a patch with the full status, for the observed version of the pod. It never needs to remove a field,
+     * because a status never loses one.
+     */
+    private static Map<String, Object> patch(Pod pod, PodStatus status) {
+        ObjectMeta meta = pod.getMetadata();
+        return Map.of(
+                "metadata",
+                Map.of("uid", meta.getUid(), "resourceVersion", meta.getResourceVersion()),
+                "status",
+                status);
+    }
+
+    /** Deletes a pod whose containers have all stopped. It disappears unless it has finalizers. */
+    private void delete(Pod pod) {
+        ObjectMeta meta = pod.getMetadata();
+        boolean asked = meta.getDeletionGracePeriodSeconds() != null && meta.getDeletionGracePeriodSeconds() == 0;
+        if (asked) {
+            return;
+        }
+        DeleteOptions options = new DeleteOptions();
+        options.setGracePeriodSeconds(0L);
+        options.setPreconditions(new Preconditions(null, meta.getUid()));
+        api(pod).send("DELETE", path(pod), JSON, options);
+    }
+
+    private NodeClients.NodeClient client(Pod pod) {
+        return clients.apply(pod.getSpec().getNodeName());
+    }
+
+    private ClusterClient api(Pod pod) {
+        return client(pod).api();
+    }
+
+    private static String path(Pod pod) {
+        return Kind.of(Pod.class)
+                .path(pod.getMetadata().getNamespace(), pod.getMetadata().getName());
+    }
+}

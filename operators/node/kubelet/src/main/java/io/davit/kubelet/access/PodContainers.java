@@ -1,0 +1,69 @@
+package io.davit.kubelet.access;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.EphemeralContainer;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Lists a pod's init, app and ephemeral containers. */
+public final class PodContainers {
+
+    private PodContainers() {}
+
+    /** Returns the init and app containers. */
+    public static Stream<Container> declared(Pod pod) {
+        return Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream());
+    }
+
+    /** Returns the sidecars and app containers. */
+    public static Stream<Container> longRunning(Pod pod) {
+        return Stream.concat(
+                pod.getSpec().getInitContainers().stream().filter(each -> "Always".equals(each.getRestartPolicy())),
+                pod.getSpec().getContainers().stream());
+    }
+
+    public static Optional<Container> find(Pod pod, String name) {
+        return Stream.of(
+                        pod.getSpec().getContainers().stream(),
+                        pod.getSpec().getInitContainers().stream(),
+                        pod.getSpec().getEphemeralContainers().stream().map(PodContainers::plain))
+                .flatMap(all -> all)
+                .filter(each -> each.getName().equals(name))
+                .findFirst();
+    }
+
+    public static Optional<ContainerStatus> status(Pod pod, String name) {
+        PodStatus status = pod.getStatus();
+        return status == null
+                ? Optional.empty()
+                : Stream.of(
+                                status.getContainerStatuses(),
+                                status.getInitContainerStatuses(),
+                                status.getEphemeralContainerStatuses())
+                        .flatMap(all -> all.stream())
+                        .filter(each -> each.getName().equals(name))
+                        .findFirst();
+    }
+
+    /** Converts an ephemeral container to a regular one, dropping only its target. */
+    public static Container plain(EphemeralContainer debugging) {
+        return new ContainerBuilder()
+                .withName(debugging.getName())
+                .withImage(debugging.getImage())
+                .withCommand(debugging.getCommand())
+                .withArgs(debugging.getArgs())
+                .withWorkingDir(debugging.getWorkingDir())
+                .withEnv(debugging.getEnv())
+                .withEnvFrom(debugging.getEnvFrom())
+                .withVolumeMounts(debugging.getVolumeMounts())
+                .withSecurityContext(debugging.getSecurityContext())
+                .withStdin(debugging.getStdin())
+                .withStdinOnce(debugging.getStdinOnce())
+                .withTty(debugging.getTty())
+                .build();
+    }
+}

@@ -1,0 +1,34 @@
+package io.davit.kubelet.access;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Optional;
+
+/** A snapshot of the containers' resource usage. */
+@FunctionalInterface
+public interface ResourceUsage {
+
+    /** Returns the usage of a running container. */
+    Amount of(Pod pod, Container container);
+
+    /** Returns the usage of the entire machine, or empty if only pods use resources. */
+    default Optional<Amount> ofNode() {
+        return Optional.empty();
+    }
+
+    /**
+     * CPU usage in nanocores and memory usage in bytes.
+     *
+     * @param cpuNanos the cumulative CPU time; 0 if it is not measured
+     */
+    record Amount(long nanoCores, long bytes, long cpuNanos) {
+
+        public Amount(long nanoCores, long bytes) {
+            this(nanoCores, bytes, 0);
+        }
+
+        public Amount plus(Amount other) {
+            return new Amount(nanoCores + other.nanoCores, bytes + other.bytes, cpuNanos + other.cpuNanos);
+        }
+    }
+}

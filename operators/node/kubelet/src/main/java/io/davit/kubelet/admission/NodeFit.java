@@ -1,0 +1,136 @@
+package io.davit.kubelet.admission;
+
+import static io.davit.operator.runtime.match.PodRequests.CPU;
+import static io.davit.operator.runtime.match.PodRequests.MEMORY;
+
+import io.davit.operator.runtime.match.NodeMatcher;
+import io.davit.operator.runtime.match.PodRequests;
+import io.davit.operator.runtime.match.Taints;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Checks whether another pod fits a node with its admitted pods, as kubelet does. Only the first reason is reported.
+ */
+record NodeFit(Node node, Collection<PodFootprint> present) {
+
+    private static final String PODS = "pods";
+    private static final List<String> FIRST = List.of(CPU, MEMORY, "ephemeral-storage");
+    private static final String SYSTEM = "kubernetes.io/os";
+
+    Optional<Rejection> lack(PodSpec pod, PodFootprint wanted) {
+        return system(pod).or(() -> resources(wanted)).or(() -> others(pod, wanted));
+    }
+
+    /** Returns the shortfall by resource, or an empty map if the pod is also rejected for another reason. */
+    Map<String, Long> missing(PodSpec pod, PodFootprint wanted) {
+        Map<String, Long> missing = new TreeMap<>();
+        if (system(pod).or(() -> others(pod, wanted)).isEmpty()) {
+            Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
+            missing.put(PODS, present.size() + 1 - capacity.getOrDefault(PODS, 0L));
+            wanted.requests().forEach((resource, amount) -> {
+                if (isOfNode(resource, capacity)) {
+                    missing.put(resource, amount + used(resource) - capacity.getOrDefault(resource, 0L));
+                }
+            });
+            missing.values().removeIf(amount -> amount <= 0);
+        }
+        return missing;
+    }
+
+    /**
+     * Returns why a pod cannot be resized: {@code Infeasible} if it exceeds the node, {@code Deferred} if other pods
+     * are in the way.
+     */
+    Optional<Rejection> resize(PodFootprint wanted) {
+        Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
+        return Stream.of(MEMORY, CPU)
+                .filter(resource -> wanted.of(resource) > capacity.getOrDefault(resource, 0L))
+                .findFirst()
+                .map(resource -> new Rejection(
+                        "Infeasible",
+                        "Node didn't have enough capacity: %s, requested: %d, capacity: %d"
+                                .formatted(resource, wanted.of(resource), capacity.getOrDefault(resource, 0L))))
+                .or(() -> resources(wanted).map(lack -> new Rejection("Deferred", lack.message())));
+    }
+
+    private long used(String resource) {
+        return present.stream().mapToLong(each -> each.of(resource)).sum();
+    }
+
+    private Optional<Rejection> others(PodSpec pod, PodFootprint wanted) {
+        return (NodeMatcher.allow(pod, node)
+                        ? Optional.<Rejection>empty()
+                        : failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector"))
+                .or(() -> ports(wanted))
+                .or(() -> Taints.untolerated(
+                                node.getSpec().getTaints(), pod.getTolerations(), List.of(Taints.NO_EXECUTE))
+                        .flatMap(any -> failed("TaintToleration", "node(s) had taints that the pod didn't tolerate")));
+    }
+
+    private Optional<Rejection> system(PodSpec pod) {
+        String present = Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.<String, String>of())
+                .getOrDefault(SYSTEM, "linux");
+        return pod.getOs() == null || present.equals(pod.getOs().getName())
+                ? Optional.empty()
+                : Optional.of(new Rejection(
+                        "PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS"));
+    }
+
+    private Optional<Rejection> resources(PodFootprint wanted) {
+        Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
+        long room = capacity.getOrDefault(PODS, 0L);
+        if (present.size() + 1 > room) {
+            return outOf(PODS, 1, present.size(), room);
+        }
+        return Stream.concat(
+                        FIRST.stream(),
+                        wanted.requests().keySet().stream()
+                                .filter(resource -> !FIRST.contains(resource))
+                                .sorted())
+                .filter(resource -> wanted.of(resource) > 0 && isOfNode(resource, capacity))
+                .flatMap(resource -> {
+                    long used = used(resource);
+                    long all = capacity.getOrDefault(resource, 0L);
+                    return wanted.of(resource) > all - used
+                            ? outOf(resource, wanted.of(resource), used, all).stream()
+                            : Stream.empty();
+                })
+                .findFirst();
+    }
+
+    /**
+     * Returns whether the resource is node-level. An extended resource that the node does not list may be
+     * cluster-level.
+     */
+    private static boolean isOfNode(String resource, Map<String, Long> capacity) {
+        return capacity.containsKey(resource) || !resource.contains("/");
+    }
+
+    private static Optional<Rejection> outOf(String resource, long requested, long used, long capacity) {
+        return Optional.of(new Rejection(
+                "OutOf" + resource,
+                "Node didn't have enough resource: %s, requested: %d, used: %d, capacity: %d"
+                        .formatted(resource, requested, used, capacity)));
+    }
+
+    private Optional<Rejection> ports(PodFootprint wanted) {
+        boolean taken = wanted.ports().stream()
+                .anyMatch(port ->
+                        present.stream().flatMap(each -> each.ports().stream()).anyMatch(port::collides));
+        return taken
+                ? failed("NodePorts", "node(s) didn't have free ports for the requested pod ports")
+                : Optional.empty();
+    }
+
+    private static Optional<Rejection> failed(String check, String why) {
+        return Optional.of(new Rejection(check, "Predicate %s failed: %s".formatted(check, why)));
+    }
+}

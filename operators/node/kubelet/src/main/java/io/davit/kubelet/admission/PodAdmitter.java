@@ -1,0 +1,136 @@
+package io.davit.kubelet.admission;
+
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Kubelet admission: accepts a pod only if its node has capacity, because the user or scheduler that bound it may have
+ * had stale information.
+ */
+public final class PodAdmitter {
+
+    private final Cache<Pod> pods;
+    private final Cache<Node> nodes;
+
+    /** The resources of admitted pods, by node and UID. */
+    private final Map<String, Map<String, PodFootprint>> accepted = new HashMap<>();
+
+    private boolean complete;
+
+    public PodAdmitter(Cache<Pod> pods, Cache<Node> nodes) {
+        this.pods = pods;
+        this.nodes = nodes;
+        pods.onChange(this::changed);
+    }
+
+    /** Admits the pod and reserves its resources, or returns why it is rejected. Idempotent for an admitted pod. */
+    public synchronized Optional<Rejection> check(Pod pod) {
+        if (!complete) {
+            pods.all().stream().filter(PodAdmitter::hasBegun).forEach(this::accept);
+            complete = true;
+        }
+        if (hasBegun(pod) || pod.getMetadata().getDeletionTimestamp() != null || isAccepted(pod)) {
+            return Optional.empty();
+        }
+        PodFootprint wanted = PodFootprint.of(pod.getSpec());
+        Optional<Rejection> rejection = nodes.get(new Key(null, pod.getSpec().getNodeName()))
+                .flatMap(node ->
+                        new NodeFit(node, on(node.getMetadata().getName()).values()).lack(pod.getSpec(), wanted));
+        if (rejection.isEmpty() && isAlive(pod)) {
+            on(pod.getSpec().getNodeName()).put(pod.getMetadata().getUid(), wanted);
+        }
+        return rejection;
+    }
+
+    /** Reserves the changed resources of an admitted pod, or returns why its resize must wait. */
+    public synchronized Optional<Rejection> resize(Pod pod) {
+        String uid = pod.getMetadata().getUid();
+        String node = pod.getSpec().getNodeName();
+        PodFootprint wanted = PodFootprint.of(pod.getSpec());
+        if (wanted.equals(on(node).getOrDefault(uid, wanted))) {
+            return Optional.empty();
+        }
+        Map<String, PodFootprint> others = new HashMap<>(on(node));
+        others.remove(uid);
+        Optional<Rejection> rejection =
+                nodes.get(new Key(null, node)).flatMap(found -> new NodeFit(found, others.values()).resize(wanted));
+        if (rejection.isEmpty()) {
+            on(node).put(uid, wanted);
+        }
+        return rejection;
+    }
+
+    /**
+     * Returns the node's shortfall for the pod by resource, or an empty map if the pod is also rejected for another
+     * reason.
+     */
+    public synchronized Map<String, Long> missing(Pod pod) {
+        return nodes.get(new Key(null, pod.getSpec().getNodeName()))
+                .map(node -> new NodeFit(node, on(node.getMetadata().getName()).values())
+                        .missing(pod.getSpec(), PodFootprint.of(pod.getSpec())))
+                .orElse(Map.of());
+    }
+
+    /**
+     * Returns whether the pod is still active. Resources reserved for a terminated or deleted pod would never be
+     * released.
+     */
+    private boolean isAlive(Pod pod) {
+        return pods.get(Key.of(pod))
+                .filter(now -> isSame(now, pod) && !hasEnded(now))
+                .isPresent();
+    }
+
+    private static boolean isSame(Pod one, Pod other) {
+        return one.getMetadata().getUid().equals(other.getMetadata().getUid());
+    }
+
+    private Map<String, PodFootprint> on(String node) {
+        return accepted.computeIfAbsent(node, any -> new HashMap<>());
+    }
+
+    private boolean isAccepted(Pod pod) {
+        return on(pod.getSpec().getNodeName()).containsKey(pod.getMetadata().getUid());
+    }
+
+    private void accept(Pod pod) {
+        if (!hasEnded(pod) && pod.getSpec().getNodeName() != null) {
+            on(pod.getSpec().getNodeName())
+                    .put(
+                            pod.getMetadata().getUid(),
+                            PodFootprint.of(AllocatedResources.applyTo(pod).getSpec()));
+        }
+    }
+
+    /** Returns whether the node has reported a status for the pod. */
+    private static boolean hasBegun(Pod pod) {
+        return pod.getStatus() != null && pod.getStatus().getStartTime() != null;
+    }
+
+    private static boolean hasEnded(Pod pod) {
+        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
+        return "Succeeded".equals(phase) || "Failed".equals(phase);
+    }
+
+    private synchronized void changed(ObjectChange<Pod> change) {
+        Pod pod = change.object();
+        if (change.after() == null || hasEnded(pod)) {
+            release(pod);
+        }
+        if (change.before() != null && !isSame(change.before(), pod)) {
+            release(change.before()); // its termination was missed
+        }
+    }
+
+    private void release(Pod pod) {
+        if (accepted.containsKey(pod.getSpec().getNodeName())) {
+            on(pod.getSpec().getNodeName()).remove(pod.getMetadata().getUid());
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.davit.kubelet.admission;
+
+import io.davit.operator.runtime.match.HostPort;
+import io.davit.operator.runtime.match.PodRequests;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import java.util.List;
+import java.util.Map;
+
+/** The resources and host ports that a pod occupies on its node. */
+record PodFootprint(Map<String, Long> requests, List<HostPort> ports) {
+
+    static PodFootprint of(PodSpec pod) {
+        return new PodFootprint(Map.copyOf(PodRequests.of(pod, Map.of())), HostPort.of(pod));
+    }
+
+    long of(String resource) {
+        return requests.getOrDefault(resource, 0L);
+    }
+}

@@ -1,0 +1,43 @@
+package io.davit.kubelet.configuration;
+
+import io.davit.operator.client.ClusterClient;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks up the keys of the ConfigMaps and Secrets in one namespace. The result is empty if the object does not exist.
+ */
+public interface ConfigSources {
+
+    Optional<Set<String>> configMap(String name);
+
+    Optional<Set<String>> secret(String name);
+
+    /** Returns a lookup that reads from the API server. */
+    static ConfigSources of(ClusterClient api, String namespace) {
+        return new ConfigSources() {
+            @Override
+            public Optional<Set<String>> configMap(String name) {
+                return api.get(ConfigMap.class, namespace, name)
+                        .map(found -> keys(found.getData(), found.getBinaryData()));
+            }
+
+            @Override
+            public Optional<Set<String>> secret(String name) {
+                return api.get(Secret.class, namespace, name).map(found -> keys(found.getData(), null));
+            }
+        };
+    }
+
+    private static Set<String> keys(@Nullable Map<String, String> data, @Nullable Map<String, String> more) {
+        Set<String> keys = new HashSet<>();
+        Stream.of(data, more).flatMap(Stream::ofNullable).forEach(each -> keys.addAll(each.keySet()));
+        return keys;
+    }
+}

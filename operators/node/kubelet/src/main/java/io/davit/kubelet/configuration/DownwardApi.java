@@ -1,0 +1,87 @@
+package io.davit.kubelet.configuration;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceFieldSelector;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves downward API references.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/downward-api/">Downward API</a>
+ */
+public final class DownwardApi {
+
+    private static final Pattern ENTRY = Pattern.compile("metadata\\.(labels|annotations)\\['(.+)']");
+
+    private DownwardApi() {}
+
+    public static @Nullable String value(Pod pod, String path) {
+        Matcher entry = ENTRY.matcher(path);
+        if (entry.matches()) {
+            return map(pod, entry.group(1)).getOrDefault(entry.group(2), "");
+        }
+        return switch (path) {
+            case "metadata.name" -> pod.getMetadata().getName();
+            case "metadata.namespace" -> pod.getMetadata().getNamespace();
+            case "metadata.uid" -> pod.getMetadata().getUid();
+            case "metadata.labels", "metadata.annotations" ->
+                map(pod, path.substring("metadata.".length())).entrySet().stream()
+                        .map(each -> each.getKey() + "=\"" + quoted(each.getValue()) + "\"")
+                        .sorted()
+                        .collect(Collectors.joining("\n"));
+            case "spec.nodeName" -> pod.getSpec().getNodeName();
+            case "spec.serviceAccountName" -> pod.getSpec().getServiceAccountName();
+            case "status.hostIP", "status.hostIPs" -> pod.getStatus().getHostIP();
+            case "status.podIP", "status.podIPs" -> pod.getStatus().getPodIP();
+            default -> null;
+        };
+    }
+
+    private static String quoted(String value) {
+        return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+    }
+
+    private static Map<String, String> map(Pod pod, String which) {
+        return Objects.requireNonNullElse(
+                which.equals("labels")
+                        ? pod.getMetadata().getLabels()
+                        : pod.getMetadata().getAnnotations(),
+                Map.of());
+    }
+
+    /**
+     * Resolves a resource field, rounded up to the divisor. Unset limits default to the node's allocatable resources.
+     */
+    public static String resource(
+            Pod pod, Container container, ResourceFieldSelector wanted, Map<String, Quantity> allocatable) {
+        Container of = pod.getSpec().getContainers().stream()
+                .filter(each -> each.getName().equals(wanted.getContainerName()))
+                .findFirst()
+                .orElse(container);
+        String[] parts = wanted.getResource().split("\\.", 2);
+        Map<String, Quantity> amounts = of.getResources() == null
+                ? Map.of()
+                : parts[0].equals("limits")
+                        ? of.getResources().getLimits()
+                        : of.getResources().getRequests();
+        String name = parts[parts.length - 1];
+        Quantity none = new Quantity("0");
+        Quantity amount = Objects.requireNonNullElse(amounts, Map.<String, Quantity>of())
+                .getOrDefault(name, parts[0].equals("limits") ? allocatable.getOrDefault(name, none) : none);
+        BigDecimal divisor = wanted.getDivisor() == null
+                ? BigDecimal.ONE
+                : wanted.getDivisor().getNumericalAmount();
+        return amount.getNumericalAmount()
+                .divide(divisor.signum() == 0 ? BigDecimal.ONE : divisor, 0, RoundingMode.CEILING)
+                .toPlainString();
+    }
+}

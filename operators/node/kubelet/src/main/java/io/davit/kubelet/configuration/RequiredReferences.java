@@ -1,0 +1,138 @@
+package io.davit.kubelet.configuration;
+
+import io.davit.model.name.Simulation;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvFromSource;
+import io.fabric8.kubernetes.api.model.EnvVarSource;
+import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that the ConfigMaps and Secrets that a pod requires exist, and reports missing ones with kubelet's messages.
+ *
+ * @param namespace the pod's namespace
+ * @param simulated whether the node is simulated, which is a likely cause of a missing Secret
+ */
+public record RequiredReferences(String namespace, ConfigSources sources, boolean simulated) {
+
+    /** Helm usually deletes a hook Job once it has succeeded, so there is none left to name. */
+    private static final String SIMULATION_HINT = ". This pod is simulated, and so are Helm hook Jobs and operators in"
+            + " this cluster: they run no code. If one of them should create the Secret, create it yourself, or "
+            + Simulation.USE_REAL_NODES;
+
+    /** The root CA ConfigMap, which every namespace gets automatically. */
+    private static final String AUTHORITY = "kube-root-ca.crt";
+
+    /** Returns a message for each missing source of the pod's volumes. */
+    public List<String> volumes(Pod pod) {
+        return pod.getSpec().getVolumes().stream()
+                .flatMap(volume -> volume(volume)
+                        .map(lack ->
+                                "MountVolume.SetUp failed for volume \"%s\" : %s".formatted(volume.getName(), lack))
+                        .stream())
+                .toList();
+    }
+
+    private Optional<String> volume(Volume volume) {
+        if (volume.getConfigMap() != null) {
+            var source = volume.getConfigMap();
+            return configMap(source.getName(), source.getItems(), source.getOptional());
+        }
+        if (volume.getSecret() != null) {
+            var source = volume.getSecret();
+            return secret(source.getSecretName(), source.getItems(), source.getOptional());
+        }
+        return volume.getProjected() == null
+                ? Optional.empty()
+                : volume.getProjected().getSources().stream()
+                        .flatMap(each -> Stream.concat(
+                                Stream.ofNullable(each.getConfigMap())
+                                        .flatMap(map ->
+                                                configMap(map.getName(), map.getItems(), map.getOptional()).stream()),
+                                Stream.ofNullable(each.getSecret())
+                                        .flatMap(secret ->
+                                                secret(secret.getName(), secret.getItems(), secret.getOptional())
+                                                        .stream())))
+                        .findFirst();
+    }
+
+    private Optional<String> configMap(String name, List<KeyToPath> items, @Nullable Boolean optional) {
+        return name.equals(AUTHORITY) || Boolean.TRUE.equals(optional)
+                ? Optional.empty()
+                : lack("configmap", name, sources.configMap(name), items, "configmap references non-existent config");
+    }
+
+    private Optional<String> secret(String name, List<KeyToPath> items, @Nullable Boolean optional) {
+        return Boolean.TRUE.equals(optional)
+                ? Optional.empty()
+                : lack("secret", name, sources.secret(name), items, "references non-existent secret");
+    }
+
+    private Optional<String> lack(
+            String kind, String name, Optional<Set<String>> keys, List<KeyToPath> items, String problem) {
+        return keys.isEmpty()
+                ? Optional.of(notFound(kind, name))
+                : items.stream()
+                        .map(KeyToPath::getKey)
+                        .filter(key -> !keys.get().contains(key))
+                        .findFirst()
+                        .map(key -> problem + " key: " + key);
+    }
+
+    /** Returns a message for the first missing source of the container's environment. */
+    public Optional<String> variables(Container container) {
+        return Stream.concat(
+                        container.getEnvFrom().stream().map(this::all),
+                        container.getEnv().stream()
+                                .flatMap(variable -> Stream.ofNullable(variable.getValueFrom()))
+                                .map(this::one))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private Optional<String> all(EnvFromSource source) {
+        if (source.getConfigMapRef() != null) {
+            return configMap(
+                    source.getConfigMapRef().getName(),
+                    List.of(),
+                    source.getConfigMapRef().getOptional());
+        }
+        return source.getSecretRef() == null
+                ? Optional.empty()
+                : secret(
+                        source.getSecretRef().getName(),
+                        List.of(),
+                        source.getSecretRef().getOptional());
+    }
+
+    private Optional<String> one(EnvVarSource source) {
+        var text = source.getConfigMapKeyRef();
+        if (text != null && !Boolean.TRUE.equals(text.getOptional())) {
+            return key("ConfigMap", text.getName(), text.getKey(), sources.configMap(text.getName()));
+        }
+        var secret = source.getSecretKeyRef();
+        return secret == null || Boolean.TRUE.equals(secret.getOptional())
+                ? Optional.empty()
+                : key("Secret", secret.getName(), secret.getKey(), sources.secret(secret.getName()));
+    }
+
+    private Optional<String> key(String kind, String name, String key, Optional<Set<String>> keys) {
+        if (keys.isEmpty()) {
+            return Optional.of(notFound(kind.toLowerCase(Locale.ROOT), name));
+        }
+        return keys.get().contains(key)
+                ? Optional.empty()
+                : Optional.of("couldn't find key %s in %s %s/%s".formatted(key, kind, namespace, name));
+    }
+
+    private String notFound(String kind, String name) {
+        return "%s \"%s\" not found%s".formatted(kind, name, simulated && kind.equals("secret") ? SIMULATION_HINT : "");
+    }
+}

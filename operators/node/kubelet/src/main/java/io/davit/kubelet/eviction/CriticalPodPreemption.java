@@ -1,0 +1,98 @@
+package io.davit.kubelet.eviction;
+
+import io.davit.operator.runtime.match.PodRequests;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Selects as few pods as possible to preempt for a critical pod: BestEffort pods first, Guaranteed pods last. */
+public final class CriticalPodPreemption {
+
+    private static final String PODS = "pods";
+    private static final List<String> CLASSES = List.of("Guaranteed", "Burstable", "BestEffort");
+
+    private final Map<String, Long> missing;
+
+    private CriticalPodPreemption(Map<String, Long> missing) {
+        this.missing = missing;
+    }
+
+    public static TerminationReason end() {
+        return TerminationReason.FOR_A_CRITICAL_POD;
+    }
+
+    /**
+     * Returns the pods to preempt.
+     *
+     * @param missing the node's shortfall for the critical pod, by resource
+     * @param running the node's pods
+     * @return an empty list if preemption would not help
+     */
+    public static List<Pod> victims(Pod critical, Map<String, Long> missing, Collection<Pod> running) {
+        List<Pod> lesser = running.stream()
+                .filter(pod -> !CriticalPods.is(pod) || CriticalPods.priority(pod) < CriticalPods.priority(critical))
+                .toList();
+        CriticalPodPreemption preemption = new CriticalPodPreemption(missing);
+        return preemption.left(lesser).isEmpty() ? preemption.fewest(lesser) : List.of();
+    }
+
+    /** Returns the remaining shortfall after these pods are removed. */
+    private Map<String, Long> left(Collection<Pod> gone) {
+        Map<String, Long> left = new TreeMap<>(missing);
+        gone.forEach(pod -> left.replaceAll((resource, amount) -> amount - share(pod, resource)));
+        left.values().removeIf(amount -> amount <= 0);
+        return left;
+    }
+
+    private static long share(Pod pod, String resource) {
+        return resource.equals(PODS)
+                ? 1
+                : PodRequests.of(pod.getSpec(), Map.of()).getOrDefault(resource, 0L);
+    }
+
+    /** Selects from each QoS class only what the lower classes together cannot free. */
+    private List<Pod> fewest(List<Pod> lesser) {
+        List<Pod> victims = new ArrayList<>();
+        for (String quality : CLASSES) {
+            List<Pod> others = new ArrayList<>(victims);
+            lesser.stream()
+                    .filter(pod -> CLASSES.indexOf(quality(pod)) > CLASSES.indexOf(quality))
+                    .forEach(others::add);
+            List<Pod> candidates = new ArrayList<>(
+                    lesser.stream().filter(pod -> quality(pod).equals(quality)).toList());
+            for (Map<String, Long> left = left(others); !left.isEmpty(); left = left(others)) {
+                Pod nearest = nearest(candidates, left);
+                candidates.remove(nearest);
+                others.add(nearest);
+                victims.add(nearest);
+            }
+        }
+        return victims;
+    }
+
+    private static String quality(Pod pod) {
+        String quality = pod.getStatus() == null ? null : pod.getStatus().getQosClass();
+        return Objects.requireNonNullElse(quality, "BestEffort");
+    }
+
+    /** Returns the pod that leaves the smallest shortfall, preferring smaller requests on a tie. */
+    private static Pod nearest(List<Pod> candidates, Map<String, Long> left) {
+        return candidates.stream()
+                .min(Comparator.comparingDouble((Pod pod) -> distance(pod, left))
+                        .thenComparing(pod -> share(pod, PodRequests.MEMORY))
+                        .thenComparing(pod -> share(pod, PodRequests.CPU)))
+                .orElseThrow();
+    }
+
+    private static double distance(Pod pod, Map<String, Long> left) {
+        return left.entrySet().stream()
+                .mapToDouble(each -> Math.max(0, 1 - (double) share(pod, each.getKey()) / each.getValue()))
+                .map(part -> part * part)
+                .sum();
+    }
+}

@@ -1,0 +1,91 @@
+package io.davit.kubelet.eviction;
+
+import io.davit.kubelet.access.PodContainers;
+import io.davit.model.quantity.Quantity;
+import io.davit.operator.runtime.match.PodRequests;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The local ephemeral storage that a pod uses, in bytes.
+ *
+ * @param containers the writable layer and the logs of each container, by name
+ * @param volumes the size of each {@code emptyDir} volume on disk, by name
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/ephemeral-storage/">Local ephemeral storage</a>
+ */
+public record EphemeralStorage(Map<String, Long> containers, Map<String, Long> volumes) {
+
+    public static final String RESOURCE = "ephemeral-storage";
+
+    /** Returns whether the pod has a limit to enforce. */
+    public static boolean isLimited(Pod pod) {
+        return !CriticalPods.is(pod)
+                && (PodContainers.declared(pod).anyMatch(container -> limit(container) > 0)
+                        || pod.getSpec().getVolumes().stream().anyMatch(volume -> limit(volume) > 0));
+    }
+
+    public long total() {
+        return Stream.concat(containers.values().stream(), volumes.values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    /**
+     * Returns the reason to evict the pod, if it exceeds the limit of a volume, of all containers together, or of one.
+     */
+    public Optional<TerminationReason> exceededLimit(Pod pod) {
+        for (Volume volume : pod.getSpec().getVolumes()) {
+            if (exceeds(volumes.getOrDefault(volume.getName(), 0L), limit(volume))) {
+                return evict("Usage of EmptyDir volume \"%s\" exceeds the limit \"%s\". "
+                        .formatted(volume.getName(), volume.getEmptyDir().getSizeLimit()));
+            }
+        }
+        if (exceeds(total(), limit(pod))) {
+            return evict("Pod ephemeral local storage usage exceeds the total limit of containers %s. "
+                    .formatted(Quantity.ofBytes(limit(pod))));
+        }
+        return PodContainers.declared(pod)
+                .filter(container -> exceeds(containers.getOrDefault(container.getName(), 0L), limit(container)))
+                .findFirst()
+                .flatMap(container -> evict("Container %s exceeded its local ephemeral storage limit \"%s\". "
+                        .formatted(
+                                container.getName(),
+                                container.getResources().getLimits().get(RESOURCE))));
+    }
+
+    private static Optional<TerminationReason> evict(String message) {
+        return Optional.of(TerminationReason.overLimit(message));
+    }
+
+    private static boolean exceeds(long used, long limit) {
+        return limit > 0 && used > limit;
+    }
+
+    /** Limits add up in the same way as requests. */
+    private static long limit(Pod pod) {
+        Pod copy = new PodBuilder(pod).build();
+        PodContainers.declared(copy)
+                .map(Container::getResources)
+                .filter(Objects::nonNull)
+                .forEach(resources -> resources.setRequests(resources.getLimits()));
+        return PodRequests.of(copy.getSpec(), Map.of()).getOrDefault(RESOURCE, 0L);
+    }
+
+    private static long limit(Container container) {
+        return container.getResources() == null
+                ? 0
+                : PodRequests.amounts(container.getResources().getLimits()).getOrDefault(RESOURCE, 0L);
+    }
+
+    private static long limit(Volume volume) {
+        return volume.getEmptyDir() == null || volume.getEmptyDir().getSizeLimit() == null
+                ? 0
+                : volume.getEmptyDir().getSizeLimit().getNumericalAmount().longValue();
+    }
+}

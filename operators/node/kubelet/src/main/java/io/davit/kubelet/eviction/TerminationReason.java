@@ -1,0 +1,34 @@
+package io.davit.kubelet.eviction;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reason why a node terminates a pod.
+ *
+ * @param reason the reason in the pod's status and Event
+ * @param message the message in both
+ * @param disruption the message of the {@code DisruptionTarget} condition; empty if the termination is not a disruption
+ */
+public record TerminationReason(String reason, String message, String disruption) {
+
+    static final TerminationReason FOR_A_CRITICAL_POD = new TerminationReason(
+            "Preempting",
+            "Preempted in order to admit critical pod",
+            "Pod was preempted by Kubelet to accommodate a critical pod.");
+
+    private static final String EVICTED = "Evicted";
+
+    static TerminationReason evicted(String message) {
+        return new TerminationReason(EVICTED, message, message);
+    }
+
+    /** Exceeding its own limit is the pod's fault, so it is not a disruption. */
+    static TerminationReason overLimit(String message) {
+        return new TerminationReason(EVICTED, message, "");
+    }
+
+    /** Returns whether this is the reason of a pod that was evicted to free resources. */
+    public static boolean isEviction(@Nullable String reason) {
+        return EVICTED.equals(reason);
+    }
+}

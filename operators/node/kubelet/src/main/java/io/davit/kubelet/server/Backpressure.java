@@ -1,0 +1,29 @@
+package io.davit.kubelet.server;
+
+import io.netty.channel.Channel;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Applies backpressure: counts a connection's unread bytes, and pauses reading while there are too many. */
+final class Backpressure {
+
+    private static final int MOST = 256 * 1024;
+
+    private final Channel channel;
+    private final AtomicInteger bytes = new AtomicInteger();
+
+    Backpressure(Channel channel) {
+        this.channel = channel;
+    }
+
+    void grow(int by) {
+        if (bytes.addAndGet(by) > MOST) {
+            channel.config().setAutoRead(false);
+        }
+    }
+
+    void shrink(int by) {
+        if (bytes.addAndGet(-by) <= MOST / 2) {
+            channel.config().setAutoRead(true);
+        }
+    }
+}

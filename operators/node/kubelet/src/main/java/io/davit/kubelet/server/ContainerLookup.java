@@ -1,0 +1,107 @@
+package io.davit.kubelet.server;
+
+import io.davit.kubelet.access.ContainerInstance;
+import io.davit.kubelet.access.PodContainers;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the requested container instance, or fails with kubelet's message. */
+final class ContainerLookup {
+
+    private ContainerLookup() {}
+
+    /** Returns the instance whose log to show: the current or last one, or the previous one if requested. */
+    static ContainerInstance printed(Pod pod, String name, boolean previous) {
+        String what = "container \"%s\" in pod \"%s\""
+                .formatted(name, pod.getMetadata().getName());
+        Container container = PodContainers.find(pod, name)
+                .orElseThrow(() -> HttpStatusException.notFound("container \"%s\" not found in pod \"%s\""
+                        .formatted(name, pod.getMetadata().getName())));
+        ContainerStatus status = PodContainers.status(pod, name)
+                .orElseThrow(() -> HttpStatusException.badRequest(what + " is not available"));
+        ContainerState state = Objects.requireNonNullElseGet(status.getState(), ContainerState::new);
+        Optional<ContainerStateTerminated> last =
+                Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated);
+        if (previous) {
+            return last.map(end -> ended(pod, container, end))
+                    .orElseThrow(() -> HttpStatusException.badRequest("previous terminated " + what + " not found"));
+        }
+        if (state.getRunning() != null) {
+            return running(pod, container, status);
+        }
+        return Stream.concat(Stream.ofNullable(state.getTerminated()), last.stream())
+                .findFirst()
+                .map(end -> ended(pod, container, end))
+                .orElseThrow(
+                        () -> HttpStatusException.badRequest(what + " is waiting to start" + why(state.getWaiting())));
+    }
+
+    private static String why(@Nullable ContainerStateWaiting waiting) {
+        String reason = waiting == null ? "" : Objects.requireNonNullElse(waiting.getReason(), "");
+        return switch (reason) {
+            case "" -> " - no logs yet";
+            case "ErrImagePull" -> ": image can't be pulled";
+            case "ImagePullBackOff" -> ": trying and failing to pull image";
+            default -> ": " + reason;
+        };
+    }
+
+    /** Returns the running instance of the container. */
+    static ContainerInstance running(Pod pod, String name) {
+        Container container = PodContainers.find(pod, name).orElseThrow(() -> notRunning(name));
+        return PodContainers.status(pod, name)
+                .filter(status -> status.getState() != null && status.getState().getRunning() != null)
+                .map(status -> running(pod, container, status))
+                .orElseThrow(() -> notRunning(name));
+    }
+
+    private static HttpStatusException notRunning(String name) {
+        return HttpStatusException.internal("container not found (\"" + name + "\")");
+    }
+
+    /** Finds the same instance in the pod's current status; empty if the status no longer lists it. */
+    static Optional<ContainerInstance> again(Pod pod, ContainerInstance run) {
+        return PodContainers.status(pod, run.container().getName()).flatMap(status -> {
+            if (status.getState().getRunning() != null && run.id().equals(status.getContainerID())) {
+                return Optional.of(running(pod, run.container(), status));
+            }
+            return Stream.of(status.getState(), status.getLastState())
+                    .filter(Objects::nonNull)
+                    .map(ContainerState::getTerminated)
+                    .filter(end -> end != null && run.id().equals(end.getContainerID()))
+                    .findFirst()
+                    .map(end -> ended(pod, run.container(), end));
+        });
+    }
+
+    private static ContainerInstance running(Pod pod, Container container, ContainerStatus status) {
+        return new ContainerInstance(
+                pod,
+                container,
+                status.getContainerID(),
+                Instant.parse(status.getState().getRunning().getStartedAt()),
+                Optional.empty());
+    }
+
+    private static ContainerInstance ended(Pod pod, Container container, ContainerStateTerminated end) {
+        if (end.getStartedAt() == null) {
+            throw HttpStatusException.badRequest("container \"%s\" in pod \"%s\" is terminated"
+                    .formatted(container.getName(), pod.getMetadata().getName()));
+        }
+        return new ContainerInstance(
+                pod,
+                container,
+                Objects.requireNonNullElse(end.getContainerID(), ""),
+                Instant.parse(end.getStartedAt()),
+                Optional.of(Instant.parse(end.getFinishedAt())));
+    }
+}

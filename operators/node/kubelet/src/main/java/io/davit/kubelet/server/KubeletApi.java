@@ -1,0 +1,144 @@
+package io.davit.kubelet.server;
+
+import io.davit.kubelet.access.ClusterView;
+import io.davit.kubelet.access.ContainerInstance;
+import io.davit.kubelet.access.PodAccess;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/** Serves the kubelet API. */
+public final class KubeletApi {
+
+    private static final LogOptions FROM_NOW_ON =
+            new LogOptions(true, false, false, OptionalLong.of(0), OptionalLong.empty(), OptionalLong.empty(), "");
+
+    private final ClusterView around;
+    private final PodAccess access;
+
+    private final Function<KubeletExchange, String> nodes;
+
+    /** Creates a handler for several nodes that share a port. */
+    public KubeletApi(ClusterView around, PodAccess access) {
+        this(around, access, KubeletApi::node);
+    }
+
+    /** Creates a handler for one node. */
+    public KubeletApi(ClusterView around, PodAccess access, String node) {
+        this(around, access, any -> node);
+    }
+
+    private KubeletApi(ClusterView around, PodAccess access, Function<KubeletExchange, String> nodes) {
+        this.nodes = nodes;
+        this.around = around;
+        this.access = access;
+    }
+
+    void handle(KubeletExchange request) throws IOException, InterruptedException {
+        if (request.path().equals("/healthz")) {
+            request.text(200, "ok");
+            return;
+        }
+        String node = nodes.apply(request);
+        KubeletAuth.check(request, node, around.api(node));
+        List<String> path = request.segments();
+        switch (path.isEmpty() ? "" : path.getFirst()) {
+            case "containerLogs" -> logs(request, pod(path), part(path, 3));
+            case "exec" -> exec(request, ContainerLookup.running(pod(path), part(path, 3)));
+            case "attach" -> attach(request, ContainerLookup.running(pod(path), part(path, 3)));
+            case "portForward" -> new PortForwarder(access, runningPod(path)).serve(request);
+            case "stats" ->
+                request.respond(
+                        200,
+                        "application/json",
+                        StatsSummary.of(node, around, access.usage()).toString());
+            case "metrics" -> {
+                if (!part(path, 1).equals("resource")) {
+                    throw missing();
+                }
+                request.respond(
+                        200,
+                        ResourceMetrics.CONTENT_TYPE,
+                        ResourceMetrics.of(StatsSummary.of(node, around, access.usage())));
+            }
+            default -> throw missing();
+        }
+    }
+
+    /** Returns the target node. The nodes share a port, so the requested host name identifies it. */
+    private static String node(KubeletExchange request) {
+        return request.header(HttpHeaderNames.HOST).split("[.:]", 2)[0];
+    }
+
+    private static HttpStatusException missing() {
+        return HttpStatusException.notFound("404 page not found");
+    }
+
+    private static String part(List<String> path, int index) {
+        if (index >= path.size()) {
+            throw missing();
+        }
+        return path.get(index);
+    }
+
+    private Pod pod(List<String> path) {
+        String name = part(path, 2);
+        return around.pod(part(path, 1), name)
+                .orElseThrow(() -> HttpStatusException.notFound("pod \"" + name + "\" not found"));
+    }
+
+    private Pod runningPod(List<String> path) {
+        Pod pod = pod(path);
+        if (pod.getStatus() == null || !"Running".equals(pod.getStatus().getPhase())) {
+            throw HttpStatusException.internal("pod not running (\""
+                    + pod.getMetadata().getName() + "_" + pod.getMetadata().getNamespace() + "\")");
+        }
+        return pod;
+    }
+
+    private void logs(KubeletExchange request, Pod pod, String container) throws IOException, InterruptedException {
+        LogOptions options = LogOptions.of(request);
+        ContainerInstance run = ContainerLookup.printed(pod, container, options.previous());
+        try (OutputStream body = request.stream()) {
+            access.logs(run, lines(options, run, body));
+        } catch (LogWriter.LimitReached e) {
+            // the body is complete
+        }
+    }
+
+    private LogWriter lines(LogOptions options, ContainerInstance run, OutputStream to) {
+        return new LogWriter(options, () -> now(run), around::now, to);
+    }
+
+    private void exec(KubeletExchange request, ContainerInstance run) throws IOException, InterruptedException {
+        List<String> command = request.parameters("command");
+        if (command.isEmpty()) {
+            throw HttpStatusException.badRequest("you must specify a command for the container");
+        }
+        RemoteCommandHandler.join(request, streams -> access.exec(run, command, streams));
+    }
+
+    private void attach(KubeletExchange request, ContainerInstance run) throws IOException, InterruptedException {
+        RemoteCommandHandler.join(request, streams -> {
+            access.attach(run, streams, lines(FROM_NOW_ON, run, streams.out()));
+            return 0;
+        });
+    }
+
+    /** Returns the current state of the container instance, which counts as terminated if its pod is deleted. */
+    private ContainerInstance now(ContainerInstance run) {
+        return run.ended().isPresent()
+                ? run
+                : around.pod(
+                                run.pod().getMetadata().getNamespace(),
+                                run.pod().getMetadata().getName())
+                        .flatMap(pod -> ContainerLookup.again(pod, run))
+                        .orElseGet(() -> new ContainerInstance(
+                                run.pod(), run.container(), run.id(), run.started(), Optional.of(around.now())));
+    }
+}

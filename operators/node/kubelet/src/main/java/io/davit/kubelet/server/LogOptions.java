@@ -1,0 +1,39 @@
+package io.davit.kubelet.server;
+
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.OptionalLong;
+
+/** The options of a log request. */
+record LogOptions(
+        boolean follow,
+        boolean previous,
+        boolean timestamps,
+        OptionalLong tailLines,
+        OptionalLong limitBytes,
+        OptionalLong sinceSeconds,
+        String sinceTime) {
+
+    static LogOptions of(KubeletExchange request) {
+        return new LogOptions(
+                request.flag("follow"),
+                request.flag("previous"),
+                request.flag("timestamps"),
+                request.number("tailLines"),
+                request.number("limitBytes"),
+                request.number("sinceSeconds"),
+                request.parameter("sinceTime"));
+    }
+
+    Instant since(Instant now) {
+        if (sinceSeconds.isPresent()) {
+            return now.minusSeconds(Math.min(sinceSeconds.getAsLong(), now.getEpochSecond()));
+        }
+        try {
+            return sinceTime.isEmpty() ? Instant.EPOCH : Instant.parse(sinceTime);
+        } catch (DateTimeParseException e) {
+            throw HttpStatusException.badRequest(
+                    "sinceTime must be a timestamp such as 2026-01-31T10:00:00Z, not " + sinceTime);
+        }
+    }
+}

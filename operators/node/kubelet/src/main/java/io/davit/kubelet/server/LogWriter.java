@@ -1,0 +1,137 @@
+package io.davit.kubelet.server;
+
+import io.davit.kubelet.access.ContainerInstance;
+import io.davit.kubelet.access.LogConsumer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the log lines that match a request's options. */
+final class LogWriter implements LogConsumer {
+
+    /** The polling interval when following a log. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private static final int FULL = 16 * 1024;
+
+    /** The maximum tail size, which is as much of a log as a node keeps. */
+    private static final int LARGEST_TAIL = 10 << 20;
+
+    private static final DateTimeFormatter TIME =
+            new DateTimeFormatterBuilder().appendInstant(9).toFormatter();
+
+    private final LogOptions options;
+    private final Supplier<ContainerInstance> run;
+    private final InstantSource clock;
+    private final OutputStream to;
+    private final Deque<Entry> tail = new ArrayDeque<>();
+    private final ByteArrayOutputStream waiting = new ByteArrayOutputStream();
+    private final Instant since;
+    private long left;
+    private int tailBytes;
+    private boolean past = true;
+    private @Nullable Instant told;
+    private boolean last;
+    private boolean atLineStart = true;
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Entry(Instant time, byte[] content) {}
+
+    /** Thrown when the requested byte limit is reached. */
+    static final class LimitReached extends IOException {
+
+        private static final long serialVersionUID = 1;
+    }
+
+    /**
+     * @param run supplies the current state of the container instance
+     */
+    LogWriter(LogOptions options, Supplier<ContainerInstance> run, InstantSource clock, OutputStream to) {
+        this.options = options;
+        this.run = run;
+        this.clock = clock;
+        this.to = to;
+        this.since = options.since(clock.instant());
+        this.left = options.limitBytes().orElse(Long.MAX_VALUE);
+    }
+
+    @Override
+    public Instant since() {
+        return since;
+    }
+
+    @Override
+    public void write(Instant time, byte[] content) throws IOException {
+        if (time.isBefore(since) || content.length == 0) {
+            return;
+        }
+        if (past && options.tailLines().isPresent()) {
+            keep(new Entry(time, content), options.tailLines().getAsLong());
+            return;
+        }
+        if (options.timestamps() && atLineStart) {
+            append((TIME.format(time) + " ").getBytes(StandardCharsets.UTF_8));
+        }
+        atLineStart = content[content.length - 1] == '\n';
+        append(content);
+    }
+
+    private void keep(Entry entry, long most) {
+        tail.add(entry);
+        tailBytes += entry.content().length;
+        while (tail.size() > most || tailBytes > LARGEST_TAIL) {
+            tailBytes -= tail.remove().content().length;
+        }
+    }
+
+    private void append(byte[] line) throws IOException {
+        int length = (int) Math.min(left, line.length);
+        waiting.write(line, 0, length);
+        left -= length;
+        if (left == 0) {
+            flush();
+            throw new LimitReached();
+        }
+        if (waiting.size() >= FULL) {
+            flush();
+        }
+    }
+
+    private void flush() throws IOException {
+        if (waiting.size() > 0) {
+            to.write(waiting.toByteArray());
+            waiting.reset();
+        }
+    }
+
+    @Override
+    public Optional<Instant> next() throws IOException, InterruptedException {
+        if (told != null) {
+            past = false;
+            while (!tail.isEmpty()) {
+                Entry entry = tail.remove();
+                write(entry.time(), entry.content());
+            }
+            flush();
+            if (last || !options.follow()) {
+                return Optional.empty();
+            }
+            Thread.sleep(PAUSE);
+        }
+        Optional<Instant> end = run.get().ended();
+        last = end.isPresent();
+        told = end.orElseGet(clock::instant);
+        return Optional.of(told);
+    }
+}

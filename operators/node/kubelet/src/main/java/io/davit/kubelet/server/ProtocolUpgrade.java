@@ -1,0 +1,123 @@
+package io.davit.kubelet.server;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
+import io.netty.handler.codec.spdy.SpdyFrameCodec;
+import io.netty.handler.codec.spdy.SpdyVersion;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Upgrades an HTTP connection to WebSocket or, for older clients, to SPDY.
+ *
+ * <p>The upgrade runs as one task on the event loop, so no later data is decoded as HTTP.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed connection is closed, which all its users notice
+final class ProtocolUpgrade {
+
+    private static final String VERSION = "X-Stream-Protocol-Version";
+    private static final String SPDY = "SPDY/3.1";
+    private static final int LARGEST_FRAME = 1 << 20;
+    private static final long PATIENCE_SECONDS = 5;
+
+    private final KubeletExchange request;
+    private final Channel channel;
+
+    ProtocolUpgrade(KubeletExchange request) {
+        this.request = request;
+        this.channel = request.outlet().channel();
+    }
+
+    boolean isWebSocket() {
+        return request.header(HttpHeaderNames.UPGRADE).equalsIgnoreCase("websocket");
+    }
+
+    /** Returns whether the client offers this WebSocket subprotocol. */
+    boolean offers(String protocol) {
+        return offered(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL).contains(protocol);
+    }
+
+    private List<String> offered(CharSequence header) {
+        return request.headers().getAll(header).stream()
+                .flatMap(value -> Arrays.stream(value.split(",")))
+                .map(String::strip)
+                .toList();
+    }
+
+    /**
+     * Upgrades to WebSocket.
+     *
+     * @param protocols the supported subprotocols, in order of preference
+     * @param handlers the frame handlers
+     */
+    void toWebSocket(List<String> protocols, ChannelHandler... handlers) throws InterruptedException {
+        WebSocketServerHandshaker handshaker = new WebSocketServerHandshakerFactory(
+                        request.path(), best(protocols), false, LARGEST_FRAME)
+                .newHandshaker(request.request());
+        if (handshaker == null) {
+            throw HttpStatusException.badRequest("unsupported WebSocket version");
+        }
+        onEventLoop(() -> {
+            handshaker.handshake(channel, request.request());
+            channel.pipeline().addLast(handlers);
+        });
+    }
+
+    /** Selects the subprotocol by the server's preference; Netty would use the client's. */
+    private String best(List<String> protocols) {
+        return protocols.stream().filter(this::offers).findFirst().orElse("");
+    }
+
+    /** Upgrades to SPDY/3.1, with a stream protocol that the client offers. */
+    void toSpdy(List<String> protocols, SpdyStreams streams) throws InterruptedException {
+        if (!request.header(HttpHeaderNames.UPGRADE).equalsIgnoreCase(SPDY)) {
+            throw HttpStatusException.badRequest("unable to upgrade: missing upgrade headers in request");
+        }
+        String chosen = protocols.stream()
+                .filter(offered(VERSION)::contains)
+                .findFirst()
+                .orElseThrow(() -> HttpStatusException.forbidden(
+                        "unable to upgrade: unable to negotiate protocol: client supports " + offered(VERSION)
+                                + ", server accepts " + protocols));
+        DefaultFullHttpResponse response =
+                new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
+        response.headers()
+                .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE)
+                .set(HttpHeaderNames.UPGRADE, SPDY)
+                .set(VERSION, chosen);
+        onEventLoop(() -> {
+            channel.writeAndFlush(response);
+            channel.pipeline().remove(HttpObjectAggregator.class);
+            channel.pipeline().addLast(spdy(), streams);
+            channel.pipeline().remove(HttpServerCodec.class);
+        });
+    }
+
+    static SpdyFrameCodec spdy() {
+        return new SpdyFrameCodec(SpdyVersion.SPDY_3_1);
+    }
+
+    private void onEventLoop(Runnable change) throws InterruptedException {
+        channel.eventLoop().submit(change).sync();
+    }
+
+    /** Closes a connection once the client has, or after a short timeout. Closing earlier could lose data in flight. */
+    static void awaitEnd(Channel channel) {
+        try {
+            channel.closeFuture().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        channel.close();
+    }
+}

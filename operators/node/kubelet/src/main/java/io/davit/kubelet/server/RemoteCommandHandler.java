@@ -1,0 +1,113 @@
+package io.davit.kubelet.server;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.kubelet.access.ExecStreams;
+import io.davit.kubelet.access.ExecStreams.Size;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Connects an exec or attach client to a container process, and reports the exit status at the end. */
+final class RemoteCommandHandler {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Runs with the client's streams and returns the exit code. */
+    interface Running {
+        int run(ExecStreams streams) throws IOException, InterruptedException;
+    }
+
+    private RemoteCommandHandler() {}
+
+    static void join(KubeletExchange request, Running process) throws IOException, InterruptedException {
+        boolean terminal = request.flag("tty");
+        Set<String> wanted = new HashSet<>(Set.of("error"));
+        want(request, "input", "stdin", wanted);
+        want(request, "output", "stdout", wanted);
+        if (terminal) {
+            wanted.add("resize");
+        } else {
+            want(request, "error", "stderr", wanted);
+        }
+        if (wanted.stream().noneMatch(name -> name.startsWith("std"))) {
+            throw HttpStatusException.badRequest("you must specify at least 1 of stdin, stdout, stderr");
+        }
+        ProtocolUpgrade upgrade = new ProtocolUpgrade(request);
+        try (ExecChannels channels = upgrade.isWebSocket()
+                ? WebSocketChannels.open(request, upgrade)
+                : SpdyChannels.open(request, upgrade, wanted)) {
+            ExecStreams streams = streams(channels, wanted, terminal);
+            channels.out("error").write(JSON.writeValueAsBytes(outcome(process, streams)));
+        }
+    }
+
+    private static void want(KubeletExchange request, String flag, String name, Set<String> wanted) {
+        if (request.flag(flag)) {
+            wanted.add(name);
+        }
+    }
+
+    private static ExecStreams streams(ExecChannels channels, Set<String> wanted, boolean terminal) {
+        OutputStream out = wanted.contains("stdout") ? channels.out("stdout") : OutputStream.nullOutputStream();
+        AtomicReference<Size> size = new AtomicReference<>(Size.USUAL);
+        if (terminal) {
+            InputStream sizes = channels.in("resize");
+            Thread.ofVirtual().name("terminal-size").start(() -> follow(sizes, size));
+        }
+        return new ExecStreams(
+                wanted.contains("stdin") ? channels.in("stdin") : InputStream.nullInputStream(),
+                out,
+                terminal ? out : wanted.contains("stderr") ? channels.out("stderr") : OutputStream.nullOutputStream(),
+                terminal,
+                size::get,
+                wanted.contains("stdin"));
+    }
+
+    /** Applies terminal resize messages until the connection closes. */
+    private static void follow(InputStream sizes, AtomicReference<Size> size) {
+        try (MappingIterator<JsonNode> all = JSON.readerFor(JsonNode.class).readValues(sizes)) {
+            while (all.hasNextValue()) {
+                JsonNode next = all.nextValue();
+                size.set(
+                        new Size(next.path("Width").asInt(), next.path("Height").asInt()));
+            }
+        } catch (IOException e) {
+            // Keep the previous terminal size.
+        }
+    }
+
+    /** Runs the process and returns its result as a {@code Status}. */
+    private static ObjectNode outcome(Running process, ExecStreams streams) throws InterruptedException {
+        ObjectNode status = JSON.createObjectNode();
+        status.putObject("metadata");
+        try {
+            int code = process.run(streams);
+            if (code == 0) {
+                return status.put("status", "Success");
+            }
+            status.put("status", "Failure")
+                    .put("message", "command terminated with non-zero exit code: " + code)
+                    .put("reason", "NonZeroExitCode")
+                    .putObject("details")
+                    .putArray("causes")
+                    .addObject()
+                    .put("reason", "ExitCode")
+                    .put("message", Integer.toString(code));
+            return status;
+        } catch (InterruptedIOException e) {
+            throw new InterruptedException("the client disconnected");
+        } catch (IOException | RuntimeException e) {
+            return status.put("status", "Failure")
+                    .put("reason", "InternalError")
+                    .put("code", 500)
+                    .put("message", "Internal error occurred: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.davit.kubelet.server;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Multiplexes streams over a WebSocket: the first byte of each message is its channel. Since v5, channel 255 closes the
+ * channel given in the next byte.
+ */
+final class WebSocketChannels implements ExecChannels {
+
+    static final List<String> PROTOCOLS = List.of("v5.channel.k8s.io", "v4.channel.k8s.io");
+
+    private static final List<String> NAMES = List.of("stdin", "stdout", "stderr", "error", "resize");
+    private static final int END = 255;
+    private static final int LARGEST_MESSAGE = 4 << 20;
+
+    private final BlockingChannelWriter writer;
+    private final Backpressure backpressure;
+    private final Map<Integer, InboundStream> inboxes = new ConcurrentHashMap<>();
+    private volatile boolean over;
+
+    private WebSocketChannels(BlockingChannelWriter writer) {
+        this.writer = writer;
+        this.backpressure = new Backpressure(writer.channel());
+    }
+
+    static WebSocketChannels open(KubeletExchange request, ProtocolUpgrade upgrade) throws InterruptedException {
+        WebSocketChannels channels = new WebSocketChannels(request.outlet());
+        upgrade.toWebSocket(PROTOCOLS, new WebSocketFrameAggregator(LARGEST_MESSAGE), channels.new Frames());
+        return channels;
+    }
+
+    @Override
+    public InputStream in(String name) {
+        return in(NAMES.indexOf(name));
+    }
+
+    InputStream in(int number) {
+        return inbox(number);
+    }
+
+    private InboundStream inbox(int number) {
+        InboundStream inboundStream = inboxes.computeIfAbsent(number, any -> new InboundStream(backpressure));
+        if (over) {
+            inboundStream.end();
+        }
+        return inboundStream;
+    }
+
+    @Override
+    public OutputStream out(String name) {
+        return out(NAMES.indexOf(name));
+    }
+
+    OutputStream out(int number) {
+        byte[] prefix = {(byte) number};
+        return new ChunkedOutputStream(
+                piece -> writer.send(new BinaryWebSocketFrame(Unpooled.wrappedBuffer(prefix, piece))));
+    }
+
+    @Override
+    public void close() throws IOException {
+        writer.send(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
+        inboxes.values().forEach(InboundStream::close);
+        ProtocolUpgrade.awaitEnd(writer.channel());
+    }
+
+    /** Handles incoming frames on the event loop. */
+    private final class Frames extends SimpleChannelInboundHandler<WebSocketFrame> {
+
+        @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // a write fails only if the client has disconnected
+        protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
+            switch (frame) {
+                case PingWebSocketFrame ping ->
+                    context.writeAndFlush(new PongWebSocketFrame(ping.content().retain()));
+                case CloseWebSocketFrame close ->
+                    context.writeAndFlush(close.retain()).addListener(ChannelFutureListener.CLOSE);
+                // some clients send input as text frames
+                case BinaryWebSocketFrame ignored -> take(frame.content());
+                case TextWebSocketFrame ignored -> take(frame.content());
+                default -> {
+                    // ignores unsolicited pongs
+                }
+            }
+        }
+
+        private void take(ByteBuf content) {
+            if (!content.isReadable()) {
+                return;
+            }
+            int number = content.readUnsignedByte();
+            if (number != END) {
+                inbox(number).add(ByteBufUtil.getBytes(content));
+            } else if (content.isReadable()) {
+                inbox(content.readUnsignedByte()).end();
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            over = true;
+            inboxes.values().forEach(InboundStream::end);
+            context.fireChannelInactive();
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.davit.kubelet.simulation;
+
+import io.davit.kubelet.access.LogConsumer;
+import io.davit.kubelet.simulation.shell.ShellEnvironment;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Replays a container's command from its start without delays, to reconstruct its output so far, and then continues in
+ * real time.
+ */
+final class CommandReplay extends OutputStream implements ShellEnvironment {
+
+    private static final int LONGEST_LINE = 16 * 1024;
+
+    private final ShellEnvironment network;
+    private final LogConsumer lines;
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private Instant time;
+    private Instant until;
+
+    /** Aborts the replay once no more output is needed. */
+    static final class Stopped extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        Stopped() {
+            super("enough", null, false, false);
+        }
+    }
+
+    CommandReplay(ShellEnvironment network, LogConsumer lines, Instant start) {
+        this.network = network;
+        this.lines = lines;
+        this.time = start;
+        this.until = start.minusNanos(1);
+    }
+
+    /** Waits until the given time, or aborts the replay. */
+    void reach(Instant next) throws IOException, InterruptedException {
+        time = next;
+        while (time.isAfter(until)) {
+            Optional<Instant> more = lines.next();
+            until = more.orElseThrow(Stopped::new);
+        }
+    }
+
+    @Override
+    public Instant now() {
+        return time;
+    }
+
+    @Override
+    public void sleep(Duration duration) throws InterruptedException {
+        try {
+            reach(time.plus(duration));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public List<String> resolve(String name) {
+        return network.resolve(name);
+    }
+
+    @Override
+    public Page get(String host, int port, String path) throws IOException {
+        return network.get(host, port, path);
+    }
+
+    @Override
+    public void write(int single) throws IOException {
+        if (single == '\n') {
+            lines.line(time, line.toString(StandardCharsets.UTF_8));
+            line.reset();
+        } else if (line.size() < LONGEST_LINE) {
+            line.write(single);
+        }
+    }
+
+    /** Emits the last line if it has no line terminator. */
+    @Override
+    public void close() throws IOException {
+        if (line.size() > 0) {
+            write('\n');
+        }
+    }
+}

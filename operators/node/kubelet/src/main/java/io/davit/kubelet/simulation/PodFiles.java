@@ -1,0 +1,261 @@
+package io.davit.kubelet.simulation;
+
+import io.davit.kubelet.access.ClusterView;
+import io.davit.kubelet.access.ContainerInstance;
+import io.davit.kubelet.configuration.ContainerEnvironment;
+import io.davit.kubelet.configuration.DownwardApi;
+import io.davit.kubelet.configuration.PodTokens;
+import io.davit.kubelet.simulation.shell.ContainerFileSystem;
+import io.davit.kubelet.simulation.shell.Disk;
+import io.davit.kubelet.simulation.shell.Shell;
+import io.davit.operator.client.ClusterClient;
+import io.fabric8.kubernetes.api.model.DownwardAPIVolumeFile;
+import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeProjection;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The files of simulated containers: the volumes that a kubelet would mount, and the files written since. */
+final class PodFiles {
+
+    private static final int USUAL_MODE = 0644;
+
+    private final ClusterView around;
+
+    /** The writable disks, by pod UID and then by volume or container. */
+    private final Map<String, Map<String, Disk>> written = new ConcurrentHashMap<>();
+
+    private final PvcDisks claims = new PvcDisks();
+
+    PodFiles(ClusterView around) {
+        this.around = around;
+    }
+
+    static String hostname(Pod pod) {
+        return Objects.requireNonNullElse(
+                pod.getSpec().getHostname(), pod.getMetadata().getName());
+    }
+
+    ContainerFileSystem of(ContainerInstance run) {
+        forgetGonePods();
+        return files(
+                run, written.computeIfAbsent(run.pod().getMetadata().getUid(), any -> new ConcurrentHashMap<>()), true);
+    }
+
+    /** An action on a container's files. */
+    interface Use {
+        void with(ContainerFileSystem files) throws IOException, InterruptedException;
+    }
+
+    /** Runs an action on the files as they were when the container started, and discards its writes. */
+    void forOnce(ContainerInstance run, Use use) throws IOException, InterruptedException {
+        Map<String, Disk> disks = new HashMap<>();
+        try {
+            use.with(files(run, disks, false));
+        } finally {
+            disks.values().forEach(Disk::clear);
+        }
+    }
+
+    /**
+     * @param lasting whether PVCs contain the files that were written to them
+     */
+    private ContainerFileSystem files(ContainerInstance run, Map<String, Disk> disks, boolean lasting) {
+        Pod pod = run.pod();
+        ClusterClient api = around.api(pod.getSpec().getNodeName());
+        Disk own = disks.computeIfAbsent("container " + run.id(), any -> root(pod, run.started()));
+        Map<String, Disk> mounted = new HashMap<>();
+        for (VolumeMount mount : run.container().getVolumeMounts()) {
+            pod.getSpec().getVolumes().stream()
+                    .filter(volume -> volume.getName().equals(mount.getName()))
+                    .findFirst()
+                    .ifPresent(volume -> {
+                        if (lasting && volume.getPersistentVolumeClaim() != null) {
+                            String claim = volume.getPersistentVolumeClaim().getClaimName();
+                            mounted.put(
+                                    path(mount),
+                                    claims.of(api, pod.getMetadata().getNamespace(), claim));
+                        } else {
+                            mount(new Source(api, pod, run.started()), volume, mount, disks, mounted);
+                        }
+                    });
+        }
+        return new ContainerFileSystem(own, mounted);
+    }
+
+    private void forgetGonePods() {
+        Set<String> present = new HashSet<>();
+        around.pods().forEach(pod -> present.add(pod.getMetadata().getUid()));
+        written.forEach((uid, disks) -> {
+            if (!present.contains(uid)) {
+                written.remove(uid);
+                disks.values().forEach(Disk::clear);
+            }
+        });
+    }
+
+    private static Disk root(Pod pod, Instant time) {
+        Disk disk = Disk.writable();
+        Shell.programs().forEach(program -> disk.fill("/bin/" + program, 0755, time, () -> new byte[0]));
+        BiConsumer<String, String> files = (path, text) -> disk.fill(path, USUAL_MODE, time, text(text));
+        files.accept("/etc/hostname", hostname(pod) + "\n");
+        files.accept("/etc/hosts", hosts(pod));
+        files.accept("/etc/resolv.conf", resolver(pod));
+        files.accept("/etc/passwd", "root:x:0:0:root:/root:/bin/sh\n");
+        files.accept("/etc/os-release", "NAME=\"Simulated\"\nID=simulated\n");
+        List.of("/root", "/tmp", "/var", "/var/log").forEach(path -> disk.addDirectory(path, time));
+        return disk;
+    }
+
+    private static Supplier<byte[]> text(String text) {
+        return () -> text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String hosts(Pod pod) {
+        StringBuilder hosts = new StringBuilder(
+                "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost\n");
+        hosts.append(pod.getStatus().getPodIP())
+                .append('\t')
+                .append(hostname(pod))
+                .append('\n');
+        pod.getSpec()
+                .getHostAliases()
+                .forEach(alias -> hosts.append(alias.getIp())
+                        .append('\t')
+                        .append(String.join("\t", alias.getHostnames()))
+                        .append('\n'));
+        return hosts.toString();
+    }
+
+    private static String resolver(Pod pod) {
+        return """
+                search %s.svc.cluster.local svc.cluster.local cluster.local
+                nameserver 10.96.0.10
+                options ndots:5
+                """.formatted(pod.getMetadata().getNamespace());
+    }
+
+    private static String path(VolumeMount mount) {
+        return mount.getMountPath().replaceAll("/+$", "");
+    }
+
+    private static void mount(
+            Source source, Volume volume, VolumeMount mount, Map<String, Disk> disks, Map<String, Disk> mounted) {
+        Map<String, Supplier<byte[]>> files = source.files(volume);
+        String path = path(mount);
+        if (files == null) {
+            mounted.put(path, disks.computeIfAbsent("volume " + volume.getName(), any -> Disk.writable()));
+            return;
+        }
+        Disk disk = Disk.readOnly();
+        String part = mount.getSubPath();
+        files.forEach((name, content) -> {
+            if (part == null || part.isEmpty()) {
+                disk.fill("/" + name, USUAL_MODE, source.time(), content);
+            } else if (name.equals(part)) {
+                disk.fill("", USUAL_MODE, source.time(), content);
+            }
+        });
+        mounted.put(path, disk);
+    }
+
+    /** The source of volume contents. */
+    private record Source(ClusterClient api, Pod pod, Instant time) {
+
+        /** Returns a volume's files by path; null for a volume that starts empty. */
+        @Nullable
+        Map<String, Supplier<byte[]>> files(Volume volume) {
+            if (volume.getConfigMap() != null) {
+                return texts(
+                        volume.getConfigMap().getName(), volume.getConfigMap().getItems());
+            }
+            if (volume.getSecret() != null) {
+                return secrets(
+                        volume.getSecret().getSecretName(), volume.getSecret().getItems());
+            }
+            if (volume.getDownwardAPI() != null) {
+                return fields(volume.getDownwardAPI().getItems());
+            }
+            if (volume.getProjected() == null) {
+                return null;
+            }
+            Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
+            volume.getProjected().getSources().forEach(each -> all.putAll(files(each)));
+            return all;
+        }
+
+        private Map<String, Supplier<byte[]>> files(VolumeProjection source) {
+            if (source.getConfigMap() != null) {
+                return texts(
+                        source.getConfigMap().getName(), source.getConfigMap().getItems());
+            }
+            if (source.getSecret() != null) {
+                return secrets(source.getSecret().getName(), source.getSecret().getItems());
+            }
+            if (source.getDownwardAPI() != null) {
+                return fields(source.getDownwardAPI().getItems());
+            }
+            ServiceAccountTokenProjection token = source.getServiceAccountToken();
+            return token == null ? Map.of() : Map.of(token.getPath(), () -> token(token));
+        }
+
+        private Map<String, Supplier<byte[]>> texts(String name, List<KeyToPath> items) {
+            Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
+            ContainerEnvironment.texts(api, pod, name).forEach((key, value) -> all.put(key, text(value)));
+            return chosen(all, items);
+        }
+
+        private Map<String, Supplier<byte[]>> secrets(String name, List<KeyToPath> items) {
+            Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
+            ContainerEnvironment.secrets(api, pod, name).forEach((key, value) -> all.put(key, () -> value));
+            return chosen(all, items);
+        }
+
+        private static Map<String, Supplier<byte[]>> chosen(Map<String, Supplier<byte[]>> all, List<KeyToPath> items) {
+            if (items.isEmpty()) {
+                return all;
+            }
+            Map<String, Supplier<byte[]>> chosen = new LinkedHashMap<>();
+            for (KeyToPath item : items) {
+                Supplier<byte[]> content = all.get(item.getKey());
+                if (content != null) {
+                    chosen.put(item.getPath(), content);
+                }
+            }
+            return chosen;
+        }
+
+        private Map<String, Supplier<byte[]>> fields(List<DownwardAPIVolumeFile> items) {
+            Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
+            for (DownwardAPIVolumeFile item : items) {
+                String value = item.getFieldRef() != null
+                        ? DownwardApi.value(pod, item.getFieldRef().getFieldPath())
+                        : DownwardApi.resource(
+                                pod, pod.getSpec().getContainers().getFirst(), item.getResourceFieldRef(), Map.of());
+                all.put(item.getPath(), text(Objects.requireNonNullElse(value, "")));
+            }
+            return all;
+        }
+
+        /** Requests a new token, bound to this pod, on every read. */
+        private byte[] token(ServiceAccountTokenProjection wanted) {
+            return PodTokens.request(api, pod, wanted).path("token").asText().getBytes(StandardCharsets.UTF_8);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.davit.kubelet.simulation;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Probe;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Builds kubelet's messages for the failed probes of a simulated container. */
+final class ProbeMessages {
+
+    private ProbeMessages() {}
+
+    /**
+     * @param listens whether the container accepts connections
+     */
+    static String of(Pod pod, Container container, Probe probe, boolean listens) {
+        String host = pod.getStatus() == null
+                ? ""
+                : Objects.requireNonNullElse(pod.getStatus().getPodIP(), "");
+        if (probe.getHttpGet() != null) {
+            if (listens) {
+                return "HTTP probe failed with statuscode: 503";
+            }
+            String address = host + ":" + port(container, probe.getHttpGet().getPort());
+            String scheme = Objects.requireNonNullElse(probe.getHttpGet().getScheme(), "HTTP")
+                            .equals("HTTPS")
+                    ? "https"
+                    : "http";
+            String path = Objects.requireNonNullElse(probe.getHttpGet().getPath(), "/");
+            return "Get \"%s://%s%s\": %s".formatted(scheme, address, path, refused(address));
+        }
+        if (probe.getTcpSocket() != null) {
+            return refused(host + ":" + port(container, probe.getTcpSocket().getPort()));
+        }
+        if (probe.getGrpc() != null) {
+            return listens
+                    ? "service unhealthy (responded with \"NOT_SERVING\")"
+                    : "timeout: failed to connect service \"%s:%d\" within %ds: context deadline exceeded"
+                            .formatted(
+                                    host,
+                                    probe.getGrpc().getPort(),
+                                    Objects.requireNonNullElse(probe.getTimeoutSeconds(), 1));
+        }
+        return ""; // The command printed nothing.
+    }
+
+    private static String refused(String address) {
+        return "dial tcp " + address + ": connect: connection refused";
+    }
+
+    private static @Nullable Object port(Container container, IntOrString port) {
+        return port.getStrVal() == null
+                ? port.getIntVal()
+                : container.getPorts().stream()
+                        .filter(each -> port.getStrVal().equals(each.getName()))
+                        .map(ContainerPort::getContainerPort)
+                        .findFirst()
+                        .orElse(0);
+    }
+}

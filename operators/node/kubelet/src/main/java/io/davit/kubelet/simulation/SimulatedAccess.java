@@ -1,0 +1,179 @@
+package io.davit.kubelet.simulation;
+
+import io.davit.kubelet.access.ClusterView;
+import io.davit.kubelet.access.ContainerInstance;
+import io.davit.kubelet.access.ExecStreams;
+import io.davit.kubelet.access.ExecStreams.Size;
+import io.davit.kubelet.access.LogConsumer;
+import io.davit.kubelet.access.PodAccess;
+import io.davit.kubelet.access.ResourceUsage;
+import io.davit.kubelet.configuration.ContainerEnvironment;
+import io.davit.kubelet.simulation.http.HttpConnectionHandler;
+import io.davit.kubelet.simulation.shell.ContainerFileSystem;
+import io.davit.kubelet.simulation.shell.Shell;
+import io.davit.kubelet.simulation.shell.ShellEnvironment;
+import io.davit.network.EndpointSelector;
+import io.davit.operator.client.ClusterClient;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
+
+/**
+ * Provides logs, exec, attach and port forwarding for simulated containers, based on their pods' specs and annotations.
+ */
+final class SimulatedAccess implements PodAccess {
+
+    /** The time span of a long log that is held in memory at once. */
+    private static final Duration AT_ONCE = Duration.ofHours(1);
+
+    private final ClusterView around;
+    private final ObjIntConsumer<ContainerInstance> ended;
+    private final PodFiles files;
+    private final SimulatedServers servers;
+    private final EndpointSelector endpointSelector = new EndpointSelector();
+
+    /**
+     * @param ended receives the exit code of a container's main process
+     */
+    SimulatedAccess(ClusterView around, ObjIntConsumer<ContainerInstance> ended) {
+        this.around = around;
+        this.ended = ended;
+        this.files = new PodFiles(around);
+        this.servers = new SimulatedServers(around);
+    }
+
+    @Override
+    public void logs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
+        List<String> command = MainProcess.of(run.container());
+        if (SimulatedLog.isWritten(run) || MainProcess.isInteractive(run.container()) || !Shell.knows(command)) {
+            tell(run, lines);
+        } else {
+            replay(run, command, lines);
+        }
+    }
+
+    private void tell(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
+        SimulatedLog simulatedLog = SimulatedLog.of(run);
+        Instant before = run.started().minusNanos(1);
+        Instant told = lines.since().isAfter(before) ? lines.since().minusNanos(1) : before;
+        for (Optional<Instant> until = lines.next(); until.isPresent(); until = lines.next()) {
+            while (told.isBefore(until.get())) {
+                Instant from = told;
+                Instant to = from.plus(AT_ONCE).isBefore(until.get()) ? from.plus(AT_ONCE) : until.get();
+                List<SimulatedLog.Line> next = Stream.concat(
+                                simulatedLog.between(from, to).stream(), servers.visits(run.id(), from, to).stream())
+                        .sorted(SimulatedLog.BY_TIME)
+                        .toList();
+                for (SimulatedLog.Line line : next) {
+                    lines.line(line.time(), line.text());
+                }
+                told = to;
+            }
+        }
+    }
+
+    private void replay(ContainerInstance run, List<String> command, LogConsumer lines)
+            throws IOException, InterruptedException {
+        CommandReplay replay = new CommandReplay(network(run), lines, run.started());
+        try {
+            replay.reach(run.started());
+            ExecStreams streams =
+                    new ExecStreams(InputStream.nullInputStream(), replay, replay, false, () -> Size.USUAL);
+            files.forOnce(run, found -> shell(run, found, replay, streams).exec(command));
+            replay.close();
+            replay.reach(Instant.MAX);
+        } catch (CommandReplay.Stopped e) {
+            // The rest is in the future, or after the container has terminated.
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    @Override
+    public ResourceUsage usage() {
+        return new SimulatedUsage(around.pods());
+    }
+
+    private Shell shell(
+            ContainerInstance run, ContainerFileSystem found, ShellEnvironment shellEnvironment, ExecStreams streams) {
+        Map<String, String> environment = variables(run.pod(), run.container());
+        String directory = Objects.requireNonNullElse(run.container().getWorkingDir(), "/");
+        return new Shell(environment, directory, found, shellEnvironment, streams);
+    }
+
+    @Override
+    public int exec(ContainerInstance run, List<String> command, ExecStreams streams)
+            throws IOException, InterruptedException {
+        return shell(run, files.of(run), network(run), streams).exec(command);
+    }
+
+    private SimulatedNetwork network(ContainerInstance run) {
+        return new SimulatedNetwork(around, servers, endpointSelector, run.pod());
+    }
+
+    @Override
+    public void attach(ContainerInstance run, ExecStreams streams, LogConsumer printed)
+            throws IOException, InterruptedException {
+        List<String> command = MainProcess.of(run.container());
+        if (!MainProcess.isInteractive(run.container()) || !Shell.knows(command)) {
+            logs(run, printed);
+            return;
+        }
+        int code = 0;
+        boolean over = Boolean.TRUE.equals(run.container().getStdinOnce());
+        try {
+            code = exec(run, command, streams);
+            over = true;
+        } finally {
+            if (over) {
+                ended.accept(run, code);
+                around.changed(run.pod());
+            }
+        }
+    }
+
+    @Override
+    public void forward(Pod pod, int port, InputStream in, OutputStream out) throws IOException {
+        try {
+            servers.connect(pod, port);
+        } catch (ConnectException e) {
+            throw new ConnectException(
+                    "failed to connect to localhost:%d inside pod: dial tcp4 127.0.0.1:%d: connect: connection refused"
+                            .formatted(port, port));
+        }
+        HttpConnectionHandler.serve(in, out, path -> servers.get(pod, port, path));
+    }
+
+    /** Returns the environment: the image's variables, then the container's. */
+    private Map<String, String> variables(Pod pod, Container container) {
+        ClusterClient api = around.api(pod.getSpec().getNodeName());
+        List<Service> services = new ArrayList<>();
+        api.get(Service.class, "default", "kubernetes").ifPresent(services::add);
+        api.list(Service.class, pod.getMetadata().getNamespace()).forEach(services::add);
+        Map<String, String> all = new LinkedHashMap<>();
+        all.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+        all.put("HOSTNAME", PodFiles.hostname(pod));
+        if (Boolean.TRUE.equals(container.getTty())) {
+            all.put("TERM", "xterm");
+        }
+        all.putAll(
+                ContainerEnvironment.of(api, pod, container, services, Map.of()).variables());
+        all.putIfAbsent("HOME", "/root");
+        return all;
+    }
+}

@@ -1,0 +1,118 @@
+package io.davit.kubelet.simulation;
+
+import io.davit.kubelet.access.ContainerInstance;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Probe;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The timestamped log of a simulated container: the lines of its pod's {@code simulated.davit.io/log} annotation, or
+ * else typical server output, with a startup message and a line per probe.
+ */
+final class SimulatedLog {
+
+    static final Comparator<Line> BY_TIME = Comparator.comparing(Line::time);
+
+    private static final String ANNOTATION = "log";
+    private static final Pattern TIMED = Pattern.compile("(after|every) (\\d{1,9}(?:ms|s|m|h)): ?(.*)");
+
+    private final ContainerInstance run;
+    private final List<Series> all;
+
+    private SimulatedLog(ContainerInstance run, List<Series> all) {
+        this.run = run;
+        this.all = all;
+    }
+
+    /** A log line with its timestamp. */
+    record Line(Instant time, String text) {}
+
+    /**
+     * A line that is printed once or periodically.
+     *
+     * @param first the delay after the container's start
+     * @param period zero to print it once
+     */
+    private record Series(Duration first, Duration period, String text) {
+
+        /** Returns the lines after {@code from}, up to {@code to}. */
+        Stream<Line> between(Instant start, Instant from, Instant to) {
+            Instant begin = start.plus(first);
+            if (period.isZero()) {
+                return begin.isAfter(from) && !begin.isAfter(to) ? Stream.of(new Line(begin, text)) : Stream.empty();
+            }
+            long step = period.toMillis();
+            long next = from.isBefore(begin) ? 0 : Duration.between(begin, from).toMillis() / step + 1;
+            long last = to.isBefore(begin) ? -1 : Duration.between(begin, to).toMillis() / step;
+            return LongStream.rangeClosed(next, last).mapToObj(i -> new Line(begin.plusMillis(i * step), text));
+        }
+    }
+
+    /** Returns whether the pod specifies its container's log. */
+    static boolean isWritten(ContainerInstance run) {
+        return ContainerBehavior.annotation(run.pod(), run.container(), ANNOTATION)
+                .isPresent();
+    }
+
+    static SimulatedLog of(ContainerInstance run) {
+        Optional<String> written = ContainerBehavior.annotation(run.pod(), run.container(), ANNOTATION);
+        return new SimulatedLog(
+                run,
+                written.map(text ->
+                                text.strip().lines().map(SimulatedLog::series).toList())
+                        .orElseGet(() -> ofServer(run.container())));
+    }
+
+    private static Series series(String line) {
+        Matcher timed = TIMED.matcher(line);
+        if (!timed.matches()) {
+            return new Series(Duration.ZERO, Duration.ZERO, line);
+        }
+        Duration time = ContainerBehavior.duration(timed.group(2));
+        return new Series(time, timed.group(1).equals("every") ? time : Duration.ZERO, timed.group(3));
+    }
+
+    private static List<Series> ofServer(Container container) {
+        List<Series> all = new ArrayList<>();
+        List<String> words = new ArrayList<>(container.getCommand());
+        words.addAll(container.getArgs());
+        String process = words.isEmpty() ? container.getImage() : String.join(" ", words);
+        all.add(new Series(Duration.ZERO, Duration.ZERO, "started " + process));
+        container
+                .getPorts()
+                .forEach(port -> all.add(
+                        new Series(Duration.ZERO, Duration.ZERO, "listening on port " + port.getContainerPort())));
+        Stream.of(container.getStartupProbe(), container.getReadinessProbe(), container.getLivenessProbe())
+                .forEach(probe -> probes(probe).ifPresent(all::add));
+        return all;
+    }
+
+    private static Optional<Series> probes(@Nullable Probe probe) {
+        if (probe == null || probe.getHttpGet() == null) {
+            return Optional.empty();
+        }
+        String path = Objects.requireNonNullElse(probe.getHttpGet().getPath(), "/");
+        Duration first = Duration.ofSeconds(Objects.requireNonNullElse(probe.getInitialDelaySeconds(), 0));
+        Duration period = Duration.ofSeconds(Math.max(1, Objects.requireNonNullElse(probe.getPeriodSeconds(), 10)));
+        return Optional.of(new Series(first, period, "GET " + path + " 200 kube-probe"));
+    }
+
+    /** Returns the lines after {@code from}, up to {@code to}. */
+    List<Line> between(Instant from, Instant to) {
+        return all.stream()
+                .flatMap(series -> series.between(run.started(), from, to))
+                .sorted(BY_TIME)
+                .toList();
+    }
+}

@@ -1,0 +1,112 @@
+package io.davit.kubelet.simulation;
+
+import io.davit.kubelet.access.ClusterView;
+import io.davit.kubelet.simulation.shell.ShellEnvironment;
+import io.davit.model.name.Ip;
+import io.davit.network.ConnectionException;
+import io.davit.network.Connections;
+import io.davit.network.EndpointSelector;
+import io.davit.network.Step;
+import io.davit.network.Way;
+import io.davit.network.dns.ClusterDnsZone;
+import io.davit.network.dns.PodResolver;
+import io.davit.network.state.IpAddresses;
+import io.davit.operator.cache.Key;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The network as seen by a simulated pod: itself, other pods and Services. Nothing outside the cluster is reachable.
+ */
+final class SimulatedNetwork implements ShellEnvironment {
+
+    private static final String LOCAL = "127.0.0.1";
+
+    private final ClusterView around;
+    private final SimulatedServers servers;
+    private final EndpointSelector endpointSelector;
+    private final Pod pod;
+
+    SimulatedNetwork(ClusterView around, SimulatedServers servers, EndpointSelector endpointSelector, Pod pod) {
+        this.around = around;
+        this.servers = servers;
+        this.endpointSelector = endpointSelector;
+        this.pod = pod;
+    }
+
+    @Override
+    public Instant now() {
+        return around.now();
+    }
+
+    @Override
+    public void sleep(Duration time) throws InterruptedException {
+        Thread.sleep(time);
+    }
+
+    @Override
+    public List<String> resolve(String name) {
+        return name.equals("localhost")
+                ? List.of(LOCAL)
+                : PodResolver.of(pod)
+                        .find(name, new ClusterDnsZone(around.network()))
+                        .addresses();
+    }
+
+    @Override
+    public Page get(String host, int port, String path) throws IOException {
+        boolean named = Ip.lenient(host) == null;
+        List<String> addresses = named ? resolve(host) : List.of(host);
+        if (addresses.isEmpty()) {
+            throw unknown(host);
+        }
+        String address = addresses.getFirst();
+        if (address.equals(LOCAL) || IpAddresses.of(pod).contains(address)) {
+            return connect(pod, host, port, path);
+        }
+        Way way = way(host, port);
+        Optional<Way.Branch> taken = endpointSelector.next(way, now());
+        Optional<Step> end = taken.isPresent() ? taken.get().end() : way.decisive();
+        if (named && end.filter(step -> step.name().equals(Step.DNS)).isPresent()) {
+            throw unknown(host);
+        }
+        if (end.isPresent() && end.get().result() == Step.Result.DROPS) {
+            throw failed(host, "Connection timed out");
+        }
+        Way.Place place = taken.flatMap(Way.Branch::reached)
+                .orElseThrow(() -> failed(host, end.isPresent() ? "Connection refused" : "No route to host"));
+        Pod there = around.network().pod(place.podKey()).orElseThrow(() -> failed(host, "Connection refused"));
+        return connect(there, host, place.port(), path);
+    }
+
+    private Way way(String host, int port) throws ConnectException {
+        Pod present = around.network().pod(Key.of(pod)).orElse(pod);
+        try {
+            return new Connections(around.network())
+                    .way(present, (host.contains(":") ? "[" + host + "]" : host) + ":" + port);
+        } catch (ConnectionException e) {
+            throw failed(host, "Connection refused");
+        }
+    }
+
+    private Page connect(Pod to, String host, int port, String path) throws ConnectException {
+        try {
+            return servers.get(to, port, path);
+        } catch (ConnectException e) {
+            throw failed(host, "Connection refused");
+        }
+    }
+
+    private static IOException unknown(String host) {
+        return new IOException("bad address '" + host + "'");
+    }
+
+    private static ConnectException failed(String host, String why) {
+        return new ConnectException("can't connect to remote host (" + host + "): " + why);
+    }
+}

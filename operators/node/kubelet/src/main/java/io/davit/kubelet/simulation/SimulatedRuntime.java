@@ -1,0 +1,160 @@
+package io.davit.kubelet.simulation;
+
+import io.davit.kubelet.ContainerRuntime;
+import io.davit.kubelet.access.ClusterView;
+import io.davit.kubelet.access.PodAccess;
+import io.davit.model.name.Simulation;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A container runtime that runs no processes: it computes each container's state from the time and the pod's {@link
+ * ContainerBehavior}. It keeps state only for interactive containers, so all others survive a restart of this process.
+ */
+public final class SimulatedRuntime implements ContainerRuntime {
+
+    /** Registries in this top-level domain never exist. */
+    private static final String NOWHERE = ".invalid";
+
+    /** An image reference: registry, lowercase path, tag and digest. */
+    private static final Pattern IMAGE = Pattern.compile("(?:[\\w.-]+(?::\\d+)?/)?[a-z0-9]+(?:[._/-]+[a-z0-9]+)*"
+            + "(?::\\w[\\w.-]{0,127})?(?:@[A-Za-z][\\w+.-]*:[0-9a-fA-F]{32,})?");
+
+    private static final int REMEMBERED = 1_000;
+
+    /**
+     * The exit states of containers whose main process was an interactive shell, until their pods' statuses report
+     * them.
+     */
+    private final Map<String, Ended> left = new LinkedHashMap<>() {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Ended> eldest) {
+            return size() > REMEMBERED;
+        }
+    };
+
+    @Override
+    public PodAccess access(ClusterView around) {
+        return new SimulatedAccess(around, (run, code) -> {
+            synchronized (left) {
+                left.put(run.id(), Ended.with(code, around.now()));
+            }
+        });
+    }
+
+    @Override
+    public String version() {
+        return Simulation.SCHEME + "1.0.0";
+    }
+
+    @Override
+    public Start start(Pod pod, Container container, int attempt, Instant now) {
+        if (!IMAGE.matcher(container.getImage()).matches()) {
+            return new StartFailed(
+                    "InvalidImageName",
+                    "Failed to apply default image tag \"%s\": couldn't parse image name \"%s\": invalid reference format"
+                            .formatted(container.getImage(), container.getImage()));
+        }
+        String registry = container.getImage().split("/", 2)[0].split(":", 2)[0];
+        if (registry.endsWith(NOWHERE)) {
+            return new StartFailed(
+                    "ErrImagePull",
+                    "failed to pull and unpack image \"%s\": failed to resolve reference: lookup %s: no such host"
+                            .formatted(container.getImage(), registry));
+        }
+        try {
+            Instant start = begin(pod)
+                    .orElse(now)
+                    .plus(ContainerBehavior.of(pod, container).startAfter());
+            return start.isAfter(now)
+                    ? new Preparing(start)
+                    : new Started(Simulation.SCHEME + UUID.randomUUID(), container.getImage(), now);
+        } catch (ContainerBehavior.InvalidAnnotationException e) {
+            return new StartFailed("CreateContainerConfigError", String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Returns the container's behavior. An annotation that becomes invalid while the container is running does not
+     * affect it.
+     */
+    static ContainerBehavior behaviour(Pod pod, Container container) {
+        try {
+            return ContainerBehavior.of(pod, container);
+        } catch (ContainerBehavior.InvalidAnnotationException e) {
+            return ContainerBehavior.STAYS;
+        }
+    }
+
+    private static Optional<Instant> begin(Pod pod) {
+        return pod.getStatus() == null
+                ? Optional.empty()
+                : Optional.ofNullable(pod.getStatus().getStartTime()).map(Instant::parse);
+    }
+
+    @Override
+    public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
+        synchronized (left) {
+            Ended ended = left.get(reported.getContainerID());
+            if (ended != null) {
+                return ended;
+            }
+        }
+        ContainerBehavior behavior = behaviour(pod, container);
+        Instant start = Instant.parse(reported.getState().getRunning().getStartedAt());
+        Optional<Instant> end = behavior.runFor().map(start::plus);
+        ProbeTimeline probeTimeline = ProbeTimeline.of(container, behavior, start);
+        Optional<ProbeTimeline.Failure> failure = probeTimeline
+                .failure()
+                .filter(failed -> end.isEmpty() || failed.at().isBefore(end.get()));
+        if (failure.isEmpty() && end.isPresent() && !end.get().isAfter(now)) {
+            return behavior.ended(end.get());
+        }
+        if (failure.isPresent() && !failure.get().at().isAfter(now)) {
+            ProbeTimeline.Failure failed = failure.get();
+            boolean listens = !failed.at().isBefore(probeTimeline.answers());
+            return new Unhealthy(
+                    failed.name(),
+                    failed.probe(),
+                    ProbeTimeline.threshold(failed.probe()),
+                    ProbeMessages.of(pod, container, failed.probe(), listens),
+                    failed.at());
+        }
+        boolean ready =
+                !probeTimeline.ready().isAfter(now) && probeTimeline.unready().isAfter(now);
+        Optional<Instant> change = Stream.of(
+                        Stream.of(probeTimeline.started(), probeTimeline.ready(), probeTimeline.unready()),
+                        end.stream(),
+                        failure.map(ProbeTimeline.Failure::at).stream())
+                .flatMap(times -> times)
+                .filter(time -> time.isAfter(now) && time.isBefore(Instant.MAX))
+                .min(Comparator.naturalOrder());
+        return new Running(
+                !probeTimeline.started().isAfter(now),
+                ready,
+                ready ? Optional.empty() : complaint(pod, container, probeTimeline, now),
+                change);
+    }
+
+    private static Optional<String> complaint(Pod pod, Container container, ProbeTimeline probeTimeline, Instant now) {
+        boolean listens = !probeTimeline.answers().isAfter(now);
+        return container.getReadinessProbe() != null && (listens || probeTimeline.isSlow())
+                ? Optional.of(ProbeMessages.of(pod, container, container.getReadinessProbe(), listens))
+                : Optional.empty();
+    }
+
+    @Override
+    public Ended stop(Pod pod, Container container, Instant asked, Instant deadline) {
+        Instant end = asked.plus(behaviour(pod, container).stopAfter());
+        return end.isAfter(deadline) ? new Ended(137, "Error", deadline) : Ended.with(0, end);
+    }
+}

@@ -1,0 +1,128 @@
+package io.davit.kubelet.simulation;
+
+import io.davit.kubelet.access.ClusterView;
+import io.davit.kubelet.access.PodContainers;
+import io.davit.kubelet.simulation.shell.Shell;
+import io.davit.kubelet.simulation.shell.ShellEnvironment.Page;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Probe;
+import java.net.ConnectException;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The HTTP servers of simulated containers. They respond with the pod's {@code simulated.davit.io/page} annotation, or
+ * else with a line that identifies the container. They listen on the container's ports and those of its probes, or on
+ * all ports if it declares none.
+ */
+final class SimulatedServers {
+
+    private static final String ANNOTATION = "page";
+    private static final int REMEMBERED = 1_000;
+
+    private final ClusterView around;
+
+    /** The most recent requests by container, for the access log. */
+    private final Map<String, Deque<SimulatedLog.Line>> visits = new LinkedHashMap<>() {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Deque<SimulatedLog.Line>> eldest) {
+            return size() > REMEMBERED;
+        }
+    };
+
+    SimulatedServers(ClusterView around) {
+        this.around = around;
+    }
+
+    /** Returns the container that listens on a port. */
+    Container connect(Pod pod, int port) throws ConnectException {
+        return pod.getSpec().getContainers().stream()
+                .filter(each -> listens(each, port))
+                .filter(each -> answers(pod, each))
+                .findFirst()
+                .orElseThrow(() -> new ConnectException("Connection refused"));
+    }
+
+    Page get(Pod pod, int port, String path) throws ConnectException {
+        Container container = connect(pod, port);
+        if (isUnhealthy(pod, container)) {
+            return new Page(503, "Service Unavailable\n");
+        }
+        String page = ContainerBehavior.annotation(pod, container, ANNOTATION)
+                .map(text -> text.endsWith("\n") ? text : text + "\n")
+                .orElseGet(() -> "%s in pod %s answers %s%n"
+                        .formatted(container.getImage(), pod.getMetadata().getName(), path));
+        PodContainers.status(pod, container.getName())
+                .ifPresent(status -> remember(status.getContainerID(), "GET " + path + " 200"));
+        return new Page(200, page);
+    }
+
+    /** Returns whether the container is running and its readiness delay has passed. */
+    private boolean answers(Pod pod, Container container) {
+        return health(pod, container)
+                .filter(probeTimeline -> !probeTimeline.answers().isAfter(around.now()))
+                .isPresent();
+    }
+
+    private boolean isUnhealthy(Pod pod, Container container) {
+        return health(pod, container)
+                .filter(probeTimeline -> !probeTimeline.failsFrom().isAfter(around.now()))
+                .isPresent();
+    }
+
+    private static Optional<ProbeTimeline> health(Pod pod, Container container) {
+        return PodContainers.status(pod, container.getName())
+                .map(ContainerStatus::getState)
+                .map(ContainerState::getRunning)
+                .map(running -> ProbeTimeline.of(
+                        container, SimulatedRuntime.behaviour(pod, container), Instant.parse(running.getStartedAt())));
+    }
+
+    private static boolean listens(Container container, int port) {
+        Set<Integer> ports = new HashSet<>();
+        container.getPorts().forEach(each -> ports.add(each.getContainerPort()));
+        Stream.of(container.getStartupProbe(), container.getReadinessProbe(), container.getLivenessProbe())
+                .flatMap(probe -> port(probe).stream())
+                .forEach(ports::add);
+        return ports.isEmpty() ? !Shell.knows(MainProcess.of(container)) : ports.contains(port);
+    }
+
+    private static Optional<Integer> port(@Nullable Probe probe) {
+        IntOrString port = probe == null
+                ? null
+                : probe.getHttpGet() != null
+                        ? probe.getHttpGet().getPort()
+                        : probe.getTcpSocket() == null
+                                ? null
+                                : probe.getTcpSocket().getPort();
+        return Optional.ofNullable(port).map(IntOrString::getIntVal);
+    }
+
+    private synchronized void remember(String container, String line) {
+        Deque<SimulatedLog.Line> lines = visits.computeIfAbsent(container, any -> new ArrayDeque<>());
+        lines.add(new SimulatedLog.Line(around.now(), line));
+        if (lines.size() > REMEMBERED) {
+            lines.remove();
+        }
+    }
+
+    /** Returns the requests after {@code from}, up to {@code to}. */
+    synchronized List<SimulatedLog.Line> visits(String container, Instant from, Instant to) {
+        return visits.getOrDefault(container, new ArrayDeque<>()).stream()
+                .filter(line -> line.time().isAfter(from) && !line.time().isAfter(to))
+                .toList();
+    }
+}

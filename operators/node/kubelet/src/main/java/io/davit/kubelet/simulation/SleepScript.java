@@ -1,0 +1,63 @@
+package io.davit.kubelet.simulation;
+
+import io.fabric8.kubernetes.api.model.Container;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The outcome of a command that only sleeps and exits, such as {@code sh -c "echo hello; sleep 5; exit 1"}.
+ *
+ * @param time how long it runs
+ */
+record SleepScript(Duration time, int exitCode) {
+
+    private static final Pattern SHELL = Pattern.compile("(/(usr/)?bin/)?(ba|a|da)?sh");
+    private static final Pattern SLEEP = Pattern.compile("(?:/bin/)?sleep (\\d{1,9})([smhd]?)");
+    private static final Pattern EXIT = Pattern.compile("exit (\\d{1,3})");
+    private static final Pattern QUICK = Pattern.compile("(?:/bin/)?(true|:|date|hostname|pwd|echo( .*)?)");
+
+    /** Analyzes a container's command; empty if it does anything else. */
+    static Optional<SleepScript> of(Container container) {
+        List<String> words = new ArrayList<>(container.getCommand());
+        words.addAll(container.getArgs());
+        if (words.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean shell = words.size() == 3
+                && SHELL.matcher(words.getFirst()).matches()
+                && words.get(1).matches("-e?c");
+        return shell ? read(words.get(2)) : read(String.join(" ", words).replace(';', ' '));
+    }
+
+    private static Optional<SleepScript> read(String text) {
+        Duration time = Duration.ZERO;
+        for (String line : text.split("\\s*(;|&&|\n)\\s*")) {
+            String command = line.strip();
+            Matcher sleep = SLEEP.matcher(command);
+            Matcher exit = EXIT.matcher(command);
+            if (sleep.matches()) {
+                time = time.plus(duration(Long.parseLong(sleep.group(1)), sleep.group(2)));
+            } else if (exit.matches()) {
+                return Optional.of(new SleepScript(time, Integer.parseInt(exit.group(1)) & 0xff));
+            } else if (command.equals("false") || command.equals("/bin/false")) {
+                return Optional.of(new SleepScript(time, 1));
+            } else if (!command.isEmpty() && !QUICK.matcher(command).matches()) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(new SleepScript(time, 0));
+    }
+
+    private static Duration duration(long amount, String unit) {
+        return switch (unit) {
+            case "m" -> Duration.ofMinutes(amount);
+            case "h" -> Duration.ofHours(amount);
+            case "d" -> Duration.ofDays(amount);
+            default -> Duration.ofSeconds(amount);
+        };
+    }
+}

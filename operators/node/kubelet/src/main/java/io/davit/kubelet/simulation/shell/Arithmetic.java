@@ -1,0 +1,111 @@
+package io.davit.kubelet.simulation.shell;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Evaluates arithmetic expansion, {@code $((…))}: integers, variables, parentheses and the common operators. */
+final class Arithmetic {
+
+    private static final Pattern TOKEN =
+            Pattern.compile("\\s*(\\d+|\\$?[A-Za-z_]\\w*|==|!=|<=|>=|&&|\\|\\||[-+*/%()<>])");
+    private static final List<List<String>> LEVELS = List.of(
+            List.of("||"),
+            List.of("&&"),
+            List.of("==", "!="),
+            List.of("<", ">", "<=", ">="),
+            List.of("+", "-"),
+            List.of("*", "/", "%"));
+
+    private final Shell shell;
+    private final List<String> tokens = new ArrayList<>();
+    private int at;
+
+    private Arithmetic(Shell shell, String text) {
+        this.shell = shell;
+        Matcher token = TOKEN.matcher(text.strip());
+        while (token.lookingAt()) {
+            tokens.add(token.group(1));
+            token.region(token.end(), text.strip().length());
+        }
+        if (token.regionStart() < text.strip().length()) {
+            throw wrong();
+        }
+    }
+
+    static long value(Shell shell, String text) {
+        Arithmetic all = new Arithmetic(shell, text);
+        long value = all.level(0);
+        if (all.at < all.tokens.size()) {
+            throw wrong();
+        }
+        return value;
+    }
+
+    private static ShellParser.SyntaxException wrong() {
+        return new ShellParser.SyntaxException("arithmetic syntax error");
+    }
+
+    private String peek() {
+        return at < tokens.size() ? tokens.get(at) : "";
+    }
+
+    private long level(int level) {
+        if (level == LEVELS.size()) {
+            return single();
+        }
+        long left = level(level + 1);
+        while (LEVELS.get(level).contains(peek())) {
+            String operator = tokens.get(at++);
+            left = apply(left, operator, level(level + 1));
+        }
+        return left;
+    }
+
+    private static long apply(long left, String operator, long right) {
+        return switch (operator) {
+            case "+" -> left + right;
+            case "-" -> left - right;
+            case "*" -> left * right;
+            case "/", "%" -> {
+                if (right == 0) {
+                    throw new ShellParser.SyntaxException("divide by zero");
+                }
+                yield operator.equals("/") ? left / right : left % right;
+            }
+            case "==" -> left == right ? 1 : 0;
+            case "!=" -> left != right ? 1 : 0;
+            case "<" -> left < right ? 1 : 0;
+            case ">" -> left > right ? 1 : 0;
+            case "<=" -> left <= right ? 1 : 0;
+            case ">=" -> left >= right ? 1 : 0;
+            case "&&" -> left != 0 && right != 0 ? 1 : 0;
+            default -> left != 0 || right != 0 ? 1 : 0;
+        };
+    }
+
+    private long single() {
+        String token = peek();
+        at++;
+        if (token.equals("(")) {
+            long value = level(0);
+            if (!peek().equals(")")) {
+                throw wrong();
+            }
+            at++;
+            return value;
+        }
+        if (token.equals("-")) {
+            return -single();
+        }
+        if (token.matches("\\d{1,18}")) {
+            return Long.parseLong(token);
+        }
+        if (!token.matches("\\$?[A-Za-z_]\\w*")) {
+            throw wrong();
+        }
+        String value = shell.variable(token.replace("$", ""));
+        return value.matches("-?\\d{1,18}") ? Long.parseLong(value) : 0;
+    }
+}

@@ -1,0 +1,338 @@
+package io.davit.kubelet.simulation.shell;
+
+import io.davit.kubelet.access.ExecStreams;
+import io.davit.kubelet.access.ExecStreams.Size;
+import io.davit.kubelet.simulation.shell.Shell.Exit;
+import io.davit.kubelet.simulation.shell.Shell.Io;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The commands of simulated containers, each with the subset of features that is commonly used for debugging. */
+final class Commands {
+
+    private static final Pattern SHELL = Pattern.compile("(/(usr/)?bin/)?(ba|a|da)?sh");
+    private static final Pattern TIME = Pattern.compile("(\\d{1,9})(?:\\.(\\d{1,3})\\d*)?([smhd]?)");
+    private static final Set<String> OF_SHELL =
+            Set.of("cd", "exit", "export", "unset", "set", ":", "command", "type", "read", "exec", "trap", "wait");
+    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
+                    "EEE MMM ppd HH:mm:ss 'UTC' yyyy", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+    private static final Map<String, Program> ALL = new TreeMap<>();
+
+    /** A command, which receives its arguments without its name and returns its exit code. */
+    interface Program {
+        int run(Shell shell, List<String> arguments, Io io) throws IOException, InterruptedException;
+    }
+
+    static {
+        ALL.put(":", (shell, arguments, io) -> 0);
+        ALL.put("true", (shell, arguments, io) -> 0);
+        ALL.put("false", (shell, arguments, io) -> 1);
+        ALL.put("trap", (shell, arguments, io) -> 0);
+        ALL.put("wait", (shell, arguments, io) -> 0);
+        ALL.put("set", (shell, arguments, io) -> 0);
+        ALL.put("sync", (shell, arguments, io) -> 0);
+        ALL.put("echo", TextCommands::echo);
+        ALL.put("printf", TextCommands::printf);
+        ALL.put("cat", FileCommands::cat);
+        ALL.put("ls", FileCommands::ls);
+        ALL.put("pwd", (shell, arguments, io) -> print(io, shell.directory()));
+        ALL.put("cd", Commands::cd);
+        ALL.put("env", Commands::env);
+        ALL.put("printenv", Commands::env);
+        ALL.put("export", Commands::export);
+        ALL.put("unset", (shell, arguments, io) -> {
+            arguments.forEach(shell::unset);
+            return 0;
+        });
+        ALL.put("exit", (shell, arguments, io) -> {
+            throw new Exit(arguments.isEmpty() ? shell.status() : number(arguments.getFirst()) & 0xff);
+        });
+        ALL.put("exec", (shell, arguments, io) -> {
+            throw new Exit(call(shell, arguments, io));
+        });
+        ALL.put("sleep", Commands::sleep);
+        ALL.put("date", Commands::date);
+        ALL.put("hostname", (shell, arguments, io) -> print(io, shell.files().text("/etc/hostname")));
+        ALL.put("whoami", (shell, arguments, io) -> print(io, "root"));
+        ALL.put("id", (shell, arguments, io) -> print(io, "uid=0(root) gid=0(root) groups=0(root)"));
+        ALL.put(
+                "uname",
+                (shell, arguments, io) -> print(
+                        io,
+                        arguments.isEmpty()
+                                ? "Linux"
+                                : "Linux " + shell.files().text("/etc/hostname") + " simulated x86_64 GNU/Linux"));
+        ALL.put("test", (shell, arguments, io) -> TestCommand.test(shell, arguments));
+        ALL.put(
+                "[",
+                (shell, arguments, io) ->
+                        TestCommand.test(shell, arguments.subList(0, Math.max(0, arguments.size() - 1))));
+        ALL.put("mkdir", FileCommands::mkdir);
+        ALL.put("rm", FileCommands::rm);
+        ALL.put("touch", FileCommands::touch);
+        ALL.put("head", (shell, arguments, io) -> TextCommands.some(shell, arguments, io, true));
+        ALL.put("tail", (shell, arguments, io) -> TextCommands.some(shell, arguments, io, false));
+        ALL.put("grep", TextCommands::grep);
+        ALL.put("wc", TextCommands::wc);
+        ALL.put("seq", TextCommands::seq);
+        ALL.put("tee", FileCommands::tee);
+        ALL.put("which", Commands::which);
+        ALL.put("command", Commands::which);
+        ALL.put("type", Commands::which);
+        ALL.put("read", Commands::read);
+        ALL.put("stty", Commands::stty);
+        ALL.put("ps", (shell, arguments, io) -> print(io, "PID   USER     TIME  COMMAND\n    1 root      0:00 sh"));
+        ALL.put("tar", TarCommand::run);
+        ALL.put("wget", NetworkCommands::wget);
+        ALL.put("curl", NetworkCommands::curl);
+        ALL.put("nslookup", NetworkCommands::nslookup);
+        for (String shell : List.of("sh", "bash", "ash", "dash")) {
+            ALL.put(shell, Commands::sh);
+        }
+    }
+
+    private Commands() {}
+
+    static @Nullable Program find(String name) {
+        return ALL.get(name);
+    }
+
+    static List<String> names() {
+        return ALL.keySet().stream().filter(name -> !isPartOfShell(name)).toList();
+    }
+
+    /** Returns whether a command is a shell builtin, which has no executable. */
+    static boolean isPartOfShell(String name) {
+        return OF_SHELL.contains(name);
+    }
+
+    /** Returns the script that a command passes to a shell; empty for any other command. */
+    static String script(List<String> command) {
+        boolean shell = SHELL.matcher(command.getFirst()).matches();
+        return shell && command.size() > 2 && command.get(1).matches("-[a-z]*c") ? command.get(2) : "";
+    }
+
+    static int print(Io io, String text) throws IOException {
+        io.print(text);
+        return 0;
+    }
+
+    static int number(String text) throws FileException {
+        if (!text.matches("-?\\d{1,9}")) {
+            throw new FileException("invalid number '" + text + "'");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private static int call(Shell shell, List<String> command, Io io) throws IOException, InterruptedException {
+        if (command.isEmpty()) {
+            return 0;
+        }
+        Program program = find(command.getFirst().replaceAll(".*/", ""));
+        if (program == null) {
+            io.printError("sh: exec: " + command.getFirst() + ": not found");
+            return 127;
+        }
+        return program.run(shell, command.subList(1, command.size()), io);
+    }
+
+    private static int sh(Shell shell, List<String> arguments, Io io) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of("sh"));
+        words.addAll(arguments);
+        try {
+            if (!script(words).isEmpty()) {
+                return shell.script(script(words), io);
+            }
+            String file = arguments.stream()
+                    .filter(each -> !each.startsWith("-"))
+                    .findFirst()
+                    .orElse("");
+            return file.isEmpty()
+                    ? interactive(shell, io)
+                    : shell.script(new String(shell.files().read(shell.path(file)), StandardCharsets.UTF_8), io);
+        } catch (Exit exit) {
+            return exit.code();
+        }
+    }
+
+    /** Runs an interactive shell, which executes each line once it is complete. */
+    private static int interactive(Shell shell, Io io) throws IOException, InterruptedException {
+        boolean terminal = shell.terminal().terminal();
+        LineReader lineReader = new LineReader(shell.terminal());
+        StringBuilder script = new StringBuilder();
+        while (true) {
+            if (terminal) {
+                String prompt = script.isEmpty() ? shell.directory() + " # " : "> ";
+                io.out().write(prompt.getBytes(StandardCharsets.UTF_8));
+            }
+            String line = lineReader.line();
+            if (line == null) {
+                return script.isEmpty() ? shell.status() : shell.script(script.toString(), io);
+            }
+            script.append(line).append('\n');
+            if (isComplete(script.toString())) {
+                shell.script(script.toString(), io);
+                script.setLength(0);
+            }
+        }
+    }
+
+    private static boolean isComplete(String script) {
+        try {
+            ShellParser.parse(script);
+            return true;
+        } catch (ShellParser.SyntaxException e) {
+            return !String.valueOf(e.getMessage()).matches(".*(end of file|unterminated|missing).*");
+        }
+    }
+
+    /** Reads the named files, or standard input if there are none. */
+    static byte[] input(Shell shell, List<String> arguments, Io io) throws IOException {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        List<String> files =
+                arguments.stream().filter(each -> !each.startsWith("-")).toList();
+        for (String file : files) {
+            try {
+                all.write(shell.files().read(shell.path(file)));
+            } catch (FileException e) {
+                throw new FileException(file + ": " + e.text());
+            }
+        }
+        return files.isEmpty() ? io.in().readNBytes(1 << 20) : all.toByteArray();
+    }
+
+    private static int cd(Shell shell, List<String> arguments, Io io) throws IOException {
+        String typed = arguments.isEmpty() ? shell.variable("HOME") : arguments.getFirst();
+        String path = shell.path(typed);
+        if (!path.equals("/") && !shell.files().isDirectory(path)) {
+            io.printError("sh: cd: can't cd to " + typed + ": " + FileException.MISSING);
+            return 1;
+        }
+        shell.go(path);
+        return 0;
+    }
+
+    private static int env(Shell shell, List<String> arguments, Io io) throws IOException {
+        if (arguments.isEmpty()) {
+            for (Map.Entry<String, String> each : shell.variables().entrySet()) {
+                io.print(each.getKey() + "=" + each.getValue());
+            }
+            return 0;
+        }
+        int worst = 0;
+        for (String name : arguments) {
+            if (shell.variables().containsKey(name)) {
+                io.print(shell.variable(name));
+            } else {
+                worst = 1;
+            }
+        }
+        return worst;
+    }
+
+    private static int export(Shell shell, List<String> arguments, Io io) {
+        arguments.stream()
+                .map(each -> each.split("=", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(parts -> shell.set(parts[0], parts[1]));
+        return 0;
+    }
+
+    private static int sleep(Shell shell, List<String> arguments, Io io) throws IOException, InterruptedException {
+        for (String time : arguments) {
+            if (time.equals("infinity")) {
+                shell.host().sleep(Duration.ofDays(36_500));
+                continue;
+            }
+            Matcher parts = TIME.matcher(time);
+            if (!parts.matches()) {
+                io.printError("sleep: invalid number '" + time + "'");
+                return 1;
+            }
+            String fraction = parts.group(2) == null ? "" : parts.group(2);
+            long millis = Long.parseLong(parts.group(1)) * 1000 + Long.parseLong((fraction + "000").substring(0, 3));
+            shell.host()
+                    .sleep(Duration.ofMillis(millis)
+                            .multipliedBy(
+                                    switch (parts.group(3)) {
+                                        case "m" -> 60;
+                                        case "h" -> 3_600;
+                                        case "d" -> 86_400;
+                                        default -> 1;
+                                    }));
+        }
+        return 0;
+    }
+
+    private static int date(Shell shell, List<String> arguments, Io io) throws IOException {
+        String format = arguments.stream()
+                .filter(each -> each.startsWith("+"))
+                .findFirst()
+                .orElse("");
+        if (format.isEmpty()) {
+            return print(io, DATE.format(shell.host().now()));
+        }
+        String text = format.substring(1).replace("%F", "%Y-%m-%d").replace("%T", "%H:%M:%S");
+        Map<String, String> fields = Map.of(
+                "%Y",
+                "yyyy", "%m", "MM", "%d", "dd", "%H", "HH", "%M", "mm", "%S", "ss", "%N", "nnnnnnnnn", "%Z", "'UTC'");
+        for (Map.Entry<String, String> field : fields.entrySet()) {
+            text = text.replace(
+                    field.getKey(),
+                    DateTimeFormatter.ofPattern(field.getValue(), Locale.ROOT)
+                            .withZone(ZoneOffset.UTC)
+                            .format(shell.host().now()));
+        }
+        return print(io, text.replace("%s", Long.toString(shell.host().now().getEpochSecond())));
+    }
+
+    private static int which(Shell shell, List<String> arguments, Io io) throws IOException {
+        for (String name : arguments) {
+            if (!name.startsWith("-") && find(name) == null) {
+                return 1;
+            }
+            if (!name.startsWith("-")) {
+                io.print(isPartOfShell(name) ? name : "/bin/" + name);
+            }
+        }
+        return 0;
+    }
+
+    private static int read(Shell shell, List<String> arguments, Io io) throws IOException {
+        String line = new LineReader(new ExecStreams(
+                        io.in(),
+                        io.out(),
+                        io.err(),
+                        shell.terminal().terminal(),
+                        shell.terminal().size()))
+                .line();
+        arguments.stream()
+                .filter(each -> !each.startsWith("-"))
+                .findFirst()
+                .ifPresent(name -> shell.set(name, line == null ? "" : line));
+        return line == null ? 1 : 0;
+    }
+
+    private static int stty(Shell shell, List<String> arguments, Io io) throws IOException {
+        if (!shell.terminal().terminal()) {
+            io.printError("stty: standard input: Not a tty");
+            return 1;
+        }
+        Size size = shell.terminal().size().get();
+        return arguments.contains("size") ? print(io, size.height() + " " + size.width()) : 0;
+    }
+}

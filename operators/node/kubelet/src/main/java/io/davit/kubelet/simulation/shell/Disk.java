@@ -1,0 +1,123 @@
+package io.davit.kubelet.simulation.shell;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The in-memory contents of one volume, or of a single file. Paths start with a slash; the root's path is empty. */
+public final class Disk {
+
+    /** The total capacity of all disks in this process. */
+    private static final long MOST = 64L << 20;
+
+    private static final int ENTRY = 200;
+    private static final AtomicLong USED = new AtomicLong();
+
+    private final boolean readOnly;
+    private final NavigableMap<String, Entry> entries = new ConcurrentSkipListMap<>();
+
+    /**
+     * A file or a directory.
+     *
+     * @param content null for a directory
+     */
+    record Entry(@Nullable Supplier<byte[]> content, int mode, Instant time, long size) {
+
+        boolean isDirectory() {
+            return content == null;
+        }
+
+        byte[] bytes() {
+            return content == null ? new byte[0] : content.get();
+        }
+    }
+
+    private Disk(boolean readOnly) {
+        this.readOnly = readOnly;
+    }
+
+    public static Disk writable() {
+        return new Disk(false);
+    }
+
+    /** Returns a read-only disk, to be populated with {@link #fill}. */
+    public static Disk readOnly() {
+        return new Disk(true);
+    }
+
+    /** Adds a file and its parent directories, even to a read-only disk. The content is produced when it is read. */
+    public Disk fill(String path, int mode, Instant time, Supplier<byte[]> content) {
+        for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
+            entries.putIfAbsent(path.substring(0, slash), new Entry(null, 0755, time, 0));
+        }
+        entries.put(path, new Entry(content, mode, time, 0));
+        return this;
+    }
+
+    /** Adds an empty directory, even to a read-only disk. */
+    public void addDirectory(String path, Instant time) {
+        entries.putIfAbsent(path, new Entry(null, 0755, time, 0));
+    }
+
+    Optional<Entry> find(String path) {
+        Entry entry = entries.get(path);
+        return entry == null && path.isEmpty()
+                ? Optional.of(new Entry(null, 0755, Instant.EPOCH, 0))
+                : Optional.ofNullable(entry);
+    }
+
+    /** Returns the names of a directory's direct children. */
+    List<String> names(String directory) {
+        String prefix = directory + "/";
+        return entries.tailMap(prefix, false).keySet().stream()
+                .takeWhile(path -> path.startsWith(prefix))
+                .map(path -> path.substring(prefix.length()))
+                .filter(name -> !name.contains("/"))
+                .toList();
+    }
+
+    void write(String path, byte[] content, int mode, Instant time) throws FileException {
+        put(path, new Entry(() -> content, mode, time, content.length + ENTRY));
+    }
+
+    void makeDirectory(String path, int mode, Instant time) throws FileException {
+        put(path, new Entry(null, mode, time, ENTRY));
+    }
+
+    private void put(String path, Entry entry) throws FileException {
+        if (readOnly) {
+            throw new FileException(FileException.READ_ONLY);
+        }
+        if (USED.addAndGet(entry.size()) > MOST) {
+            USED.addAndGet(-entry.size());
+            throw new FileException(FileException.FULL);
+        }
+        Entry old = entries.put(path, entry);
+        USED.addAndGet(old == null ? 0 : -old.size());
+    }
+
+    /** Removes a path recursively. */
+    void remove(String path) throws FileException {
+        if (readOnly) {
+            throw new FileException(FileException.READ_ONLY);
+        }
+        entries.entrySet().removeIf(each -> {
+            boolean gone = each.getKey().equals(path) || each.getKey().startsWith(path + "/");
+            USED.addAndGet(gone ? -each.getValue().size() : 0);
+            return gone;
+        });
+    }
+
+    /** Deletes all files and releases their space. */
+    public void clear() {
+        entries.values().removeIf(entry -> {
+            USED.addAndGet(-entry.size());
+            return true;
+        });
+    }
+}

@@ -1,0 +1,155 @@
+package io.davit.kubelet.simulation.shell;
+
+import io.davit.kubelet.simulation.shell.Disk.Entry;
+import io.davit.kubelet.simulation.shell.Shell.Io;
+import java.io.IOException;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/** Commands for files and directories. */
+final class FileCommands {
+
+    private FileCommands() {}
+
+    static int cat(Shell shell, List<String> arguments, Io io) throws IOException {
+        if (arguments.stream().allMatch(each -> each.startsWith("-"))) {
+            io.in().transferTo(io.out());
+            return 0;
+        }
+        int worst = 0;
+        for (String file : arguments) {
+            try {
+                if (!file.startsWith("-")) {
+                    io.out().write(shell.files().read(shell.path(file)));
+                }
+            } catch (FileException e) {
+                io.printError("cat: can't open '" + file + "': " + e.text());
+                worst = 1;
+            }
+        }
+        return worst;
+    }
+
+    static int ls(Shell shell, List<String> arguments, Io io) throws IOException {
+        String options = String.join(
+                "", arguments.stream().filter(each -> each.startsWith("-")).toList());
+        List<String> paths =
+                arguments.stream().filter(each -> !each.startsWith("-")).toList();
+        int worst = 0;
+        for (String typed : paths.isEmpty() ? List.of(".") : paths) {
+            String path = shell.path(typed);
+            if (shell.files().find(path).isEmpty()) {
+                io.printError("ls: " + typed + ": " + FileException.MISSING);
+                worst = 1;
+                continue;
+            }
+            boolean directory = shell.files().isDirectory(path) && !options.contains("d");
+            if (paths.size() > 1 && directory) {
+                io.print(typed + ":");
+            }
+            for (String name : directory ? shell.files().names(path) : List.of(typed)) {
+                if (!name.startsWith(".") || options.contains("a") || !directory) {
+                    io.print(
+                            options.contains("l")
+                                    ? described(
+                                            shell, directory ? ContainerFileSystem.absolute(path, name) : path, name)
+                                    : name);
+                }
+            }
+        }
+        return worst;
+    }
+
+    private static String described(Shell shell, String path, String name) {
+        Entry entry = shell.files().find(path).orElseThrow();
+        StringBuilder mode = new StringBuilder(entry.isDirectory() ? "d" : "-");
+        IntStream.range(0, 9)
+                .forEach(bit -> mode.append((entry.mode() >> (8 - bit) & 1) == 1 ? "rwx".charAt(bit % 3) : '-'));
+        return "%s    1 root     root     %9d %s %s"
+                .formatted(
+                        mode,
+                        entry.bytes().length,
+                        DateTimeFormatter.ofPattern("MMM ppd HH:mm", Locale.ROOT)
+                                .withZone(ZoneOffset.UTC)
+                                .format(entry.time()),
+                        name);
+    }
+
+    static int mkdir(Shell shell, List<String> arguments, Io io) throws IOException {
+        boolean parents = arguments.contains("-p");
+        for (String typed : arguments) {
+            if (typed.startsWith("-")) {
+                continue;
+            }
+            String path = shell.path(typed);
+            if (shell.files().find(path).isPresent() && !parents) {
+                throw new FileException("can't create directory '" + typed + "': File exists");
+            }
+            if (parents) {
+                makeAll(shell, path);
+            } else {
+                shell.files().makeDirectory(path, shell.host().now());
+            }
+        }
+        return 0;
+    }
+
+    /** Creates a directory and any missing parents. */
+    static void makeAll(Shell shell, String path) throws FileException {
+        for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
+            make(shell, path.substring(0, slash));
+        }
+        make(shell, path);
+    }
+
+    private static void make(Shell shell, String path) throws FileException {
+        if (!path.equals("/") && shell.files().find(path).isEmpty()) {
+            shell.files().makeDirectory(path, shell.host().now());
+        }
+    }
+
+    static int rm(Shell shell, List<String> arguments, Io io) throws IOException {
+        String options = String.join(
+                "", arguments.stream().filter(each -> each.startsWith("-")).toList());
+        for (String typed : arguments) {
+            String path = shell.path(typed);
+            if (typed.startsWith("-")
+                    || (options.contains("f") && shell.files().find(path).isEmpty())) {
+                continue;
+            }
+            if (shell.files().find(path).isEmpty()) {
+                throw new FileException("can't remove '" + typed + "': " + FileException.MISSING);
+            }
+            if (shell.files().isDirectory(path)
+                    && !options.toLowerCase(Locale.ROOT).contains("r")) {
+                throw new FileException("'" + typed + "' is a directory");
+            }
+            shell.files().remove(path);
+        }
+        return 0;
+    }
+
+    static int touch(Shell shell, List<String> arguments, Io io) throws IOException {
+        for (String typed : arguments) {
+            String path = shell.path(typed);
+            byte[] content =
+                    shell.files().find(path).isPresent() ? shell.files().read(path) : new byte[0];
+            shell.files().write(path, content, 0644, shell.host().now());
+        }
+        return 0;
+    }
+
+    static int tee(Shell shell, List<String> arguments, Io io) throws IOException {
+        byte[] all = Commands.input(shell, List.of(), io);
+        io.out().write(all);
+        for (String file : arguments) {
+            if (!file.startsWith("-")) {
+                shell.files().write(shell.path(file), all, 0644, shell.host().now());
+            }
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,121 @@
+package io.davit.kubelet.simulation.shell;
+
+import io.davit.kubelet.simulation.shell.Shell.Io;
+import io.davit.kubelet.simulation.shell.ShellEnvironment.Page;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Network client commands. */
+final class NetworkCommands {
+
+    private static final Pattern URL = Pattern.compile("(?:http://)?([^/:]+)(?::(\\d{1,5}))?(/.*)?");
+    private static final Pattern NAME_SERVER = Pattern.compile("nameserver (\\S+)");
+    private static final int HTTP = 80;
+
+    private NetworkCommands() {}
+
+    private record Place(String host, int port, String path) {}
+
+    private static Place place(List<String> arguments) throws FileException {
+        for (int i = 0; i < arguments.size(); i++) {
+            String word = arguments.get(i);
+            Matcher url = URL.matcher(word);
+            boolean value = i > 0 && arguments.get(i - 1).matches("-[OTtmoHXdw]|--(max-time|connect-timeout)");
+            if (!word.startsWith("-") && !value && url.matches()) {
+                return new Place(
+                        url.group(1),
+                        url.group(2) == null ? HTTP : Integer.parseInt(url.group(2)),
+                        url.group(3) == null ? "/" : url.group(3));
+            }
+        }
+        throw new FileException("the URL must have the scheme http and a host");
+    }
+
+    static int wget(Shell shell, List<String> arguments, Io io) throws IOException {
+        Place place = place(arguments);
+        String options = String.join(" ", arguments);
+        boolean quiet = options.matches("(.* )?-[a-zA-Z]*q.*");
+        boolean spider = options.contains("--spider");
+        if (!quiet) {
+            io.printError("Connecting to " + place.host() + ":" + place.port());
+        }
+        Page page;
+        try {
+            page = shell.host().get(place.host(), place.port(), place.path());
+        } catch (FileException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new FileException(String.valueOf(e.getMessage()));
+        }
+        if (page.code() >= 400) {
+            throw new FileException("server returned error: HTTP/1.1 " + page.code());
+        }
+        if (spider) {
+            return 0;
+        }
+        String file = place.path().replaceAll(".*/", "");
+        String to = options.matches(".*-[a-zA-Z]*O ?-.*") ? "-" : file.isEmpty() ? "index.html" : file;
+        byte[] body = page.body().getBytes(StandardCharsets.UTF_8);
+        if (to.equals("-")) {
+            io.out().write(body);
+        } else {
+            shell.files().write(shell.path(to), body, 0644, shell.host().now());
+        }
+        return 0;
+    }
+
+    static int curl(Shell shell, List<String> arguments, Io io) throws IOException {
+        Place place = place(arguments);
+        String options = String.join(" ", arguments);
+        try {
+            Page page = shell.host().get(place.host(), place.port(), place.path());
+            if (options.matches("(.* )?-[a-zA-Z]*[iI].*")) {
+                io.print("HTTP/1.1 " + page.code() + "\r\n\r");
+            }
+            if (page.code() >= 400 && options.matches("(.* )?-[a-zA-Z]*f.*")) {
+                io.printError("curl: (22) The requested URL returned error: " + page.code());
+                return 22;
+            }
+            io.out().write(page.body().getBytes(StandardCharsets.UTF_8));
+            return 0;
+        } catch (FileException e) {
+            throw e;
+        } catch (IOException e) {
+            String why = String.valueOf(e.getMessage());
+            boolean unknown = why.startsWith("bad address");
+            boolean silent = why.endsWith("timed out");
+            io.printError(
+                    unknown
+                            ? "curl: (6) Could not resolve host: " + place.host()
+                            : "curl: (" + (silent ? 28 : 7) + ") Failed to connect to " + place.host() + " port "
+                                    + place.port() + ": " + why);
+            return unknown ? 6 : silent ? 28 : 7;
+        }
+    }
+
+    static int nslookup(Shell shell, List<String> arguments, Io io) throws IOException {
+        String name = arguments.stream()
+                .filter(each -> !each.startsWith("-"))
+                .findFirst()
+                .orElse("");
+        String server = NAME_SERVER
+                .matcher(shell.files().text("/etc/resolv.conf"))
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElse("");
+        io.print("Server:\t\t" + server + "\nAddress:\t" + server + ":53\n");
+        List<String> addresses = shell.host().resolve(name);
+        if (addresses.isEmpty()) {
+            io.print("** server can't find " + name + ": NXDOMAIN\n");
+            return 1;
+        }
+        for (String address : addresses) {
+            io.print("Name:\t" + name + "\nAddress: " + address);
+        }
+        return 0;
+    }
+}

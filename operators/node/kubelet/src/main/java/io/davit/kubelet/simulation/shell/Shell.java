@@ -1,0 +1,382 @@
+package io.davit.kubelet.simulation.shell;
+
+import io.davit.kubelet.access.ExecStreams;
+import io.davit.kubelet.simulation.shell.ShellSyntax.Redirect;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Runs commands in a simulated container.
+ *
+ * @see <a href="https://pubs.opengroup.org/onlinepubs/9799919799/utilities/V3_chap02.html">Shell command language</a>
+ */
+public final class Shell {
+
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?s)([A-Za-z_][A-Za-z0-9_]*)=(.*)");
+    private static final Pattern NAME = Pattern.compile("(/(usr/)?(local/)?s?bin/)?([^/]+)");
+
+    /** The number of steps between pauses, so that a busy loop does not monopolize a CPU. */
+    private static final int STEPS_AT_ONCE = 1_000;
+
+    private static final int DEEPEST = 50;
+    private static final int LARGEST_OUTPUT = 1 << 20;
+
+    private final Map<String, String> variables;
+    private final ContainerFileSystem files;
+    private final ShellEnvironment shellEnvironment;
+    private final ExecStreams terminal;
+    private String directory;
+    private int status;
+    private int steps;
+    private int depth;
+
+    /**
+     * @param environment the container's environment
+     * @param directory the initial working directory
+     * @param terminal the user's streams
+     */
+    public Shell(
+            Map<String, String> environment,
+            String directory,
+            ContainerFileSystem files,
+            ShellEnvironment shellEnvironment,
+            ExecStreams terminal) {
+        this.variables = new LinkedHashMap<>(environment);
+        this.directory = directory.isEmpty() ? "/" : directory;
+        this.files = files;
+        this.shellEnvironment = shellEnvironment;
+        this.terminal = terminal.terminal() ? LineReader.atTerminal(terminal) : terminal;
+    }
+
+    /** The streams of one command. */
+    record Io(InputStream in, OutputStream out, OutputStream err) {
+
+        void print(String line) throws IOException {
+            write(out, line);
+        }
+
+        void printError(String line) throws IOException {
+            write(err, line);
+        }
+
+        private static void write(OutputStream to, String line) throws IOException {
+            to.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Thrown to exit the shell. */
+    static final class Exit extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        private final int code;
+
+        Exit(int code) {
+            super("exit", null, false, false);
+            this.code = code;
+        }
+
+        int code() {
+            return code;
+        }
+    }
+
+    /** Returns the names of the available commands, for listing a {@code bin} directory. */
+    public static List<String> programs() {
+        return Commands.names();
+    }
+
+    /** Returns whether this shell supports every part of a container's command. */
+    public static boolean knows(List<String> command) {
+        if (command.isEmpty()) {
+            return false;
+        }
+        String script = Commands.script(command);
+        try {
+            return script.isEmpty()
+                    ? isKnown(command.getFirst())
+                    : ShellParser.parse(script).commands().allMatch(Shell::isKnown);
+        } catch (ShellParser.SyntaxException e) {
+            return false;
+        }
+    }
+
+    private static boolean isKnown(String command) {
+        return Commands.find(name(command)) != null;
+    }
+
+    /** Returns a command's name without its directory. */
+    private static String name(String command) {
+        Matcher name = NAME.matcher(command);
+        return name.matches() ? name.group(4) : command;
+    }
+
+    /** Runs a command as a container runtime does, including the runtime's error for a missing executable. */
+    public int exec(List<String> command) throws IOException, InterruptedException {
+        Io io = new Io(terminal.in(), terminal.out(), terminal.err());
+        String program = command.getFirst();
+        if (!isKnown(program) || Commands.isPartOfShell(name(program))) {
+            boolean there = program.contains("/")
+                    && files.find(ContainerFileSystem.absolute(directory, program))
+                            .isPresent();
+            String why = there
+                    ? "permission denied"
+                    : program.contains("/") ? "no such file or directory" : "executable file not found in $PATH";
+            io.printError("OCI runtime exec failed: exec failed: unable to start container process: exec: \"" + program
+                    + "\": " + (program.contains("/") ? "stat " + program + ": " : "") + why + ": unknown");
+            return there ? 126 : 127;
+        }
+        try {
+            return run(command, io);
+        } catch (Exit exit) {
+            return exit.code;
+        }
+    }
+
+    /** Runs a script until its end or an {@code exit}. */
+    int script(String script, Io io) throws IOException, InterruptedException {
+        if (++depth > DEEPEST) {
+            io.printError("sh: shells are nested too deeply");
+            return 2;
+        }
+        try {
+            return run(ShellParser.parse(script), io);
+        } catch (ShellParser.SyntaxException e) {
+            io.printError("sh: " + e.getMessage());
+            return 2;
+        } finally {
+            depth--;
+        }
+    }
+
+    private int run(ShellSyntax syntax, Io io) throws IOException, InterruptedException {
+        step();
+        status = switch (syntax) {
+            case ShellSyntax.Command command -> command(command, io);
+            case ShellSyntax.Pipeline pipeline -> pipeline(pipeline, io);
+            case ShellSyntax.Either either -> {
+                int left = run(either.left(), io);
+                yield (left == 0) == either.and() ? run(either.right(), io) : left;
+            }
+            case ShellSyntax.Sequence sequence -> {
+                int last = 0;
+                for (ShellSyntax part : sequence.parts()) {
+                    last = run(part, io);
+                }
+                yield last;
+            }
+            case ShellSyntax.Loop loop -> {
+                int last = 0;
+                while ((run(loop.condition(), io) == 0) != loop.until()) {
+                    last = run(loop.body(), io);
+                }
+                yield last;
+            }
+            case ShellSyntax.Each each -> {
+                int last = 0;
+                for (String word : WordExpansion.expand(this, each.words())) {
+                    set(each.name(), word);
+                    last = run(each.body(), io);
+                }
+                yield last;
+            }
+            case ShellSyntax.Choice choice ->
+                run(choice.condition(), io) == 0 ? run(choice.then(), io) : run(choice.otherwise(), io);
+        };
+        return status;
+    }
+
+    private void step() throws InterruptedException {
+        if (++steps % STEPS_AT_ONCE == 0) {
+            shellEnvironment.sleep(Duration.ofMillis(10));
+        }
+    }
+
+    /** Runs the commands sequentially, passing each one's output to the next. */
+    private int pipeline(ShellSyntax.Pipeline pipeline, Io io) throws IOException, InterruptedException {
+        InputStream in = io.in();
+        int last = 0;
+        for (int i = 0; i < pipeline.parts().size(); i++) {
+            boolean end = i == pipeline.parts().size() - 1;
+            ByteArrayOutputStream between = new Limited();
+            last = run(pipeline.parts().get(i), new Io(in, end ? io.out() : between, io.err()));
+            in = new ByteArrayInputStream(between.toByteArray());
+        }
+        return pipeline.not() ? (last == 0 ? 1 : 0) : last;
+    }
+
+    /** A buffer that discards output beyond its capacity. */
+    private static final class Limited extends ByteArrayOutputStream {
+
+        @Override
+        public synchronized void write(byte[] bytes, int offset, int length) {
+            super.write(bytes, offset, Math.min(length, LARGEST_OUTPUT - size()));
+        }
+    }
+
+    private int command(ShellSyntax.Command command, Io io) throws IOException, InterruptedException {
+        List<String> words = command.words();
+        int first = 0;
+        Map<String, String> own = new LinkedHashMap<>();
+        while (first < words.size() && ASSIGNMENT.matcher(words.get(first)).matches()) {
+            String[] parts = words.get(first++).split("=", 2);
+            own.put(parts[0], WordExpansion.text(this, parts[1]));
+        }
+        List<String> arguments = WordExpansion.expand(this, words.subList(first, words.size()));
+        if (arguments.isEmpty()) {
+            own.forEach(this::set);
+        }
+        Map<String, String> before = new LinkedHashMap<>(own.isEmpty() ? Map.of() : variables);
+        variables.putAll(own);
+        try (Redirected redirected = new Redirected(io, command.redirects())) {
+            return arguments.isEmpty() ? 0 : run(arguments, redirected.io);
+        } catch (FileException e) {
+            io.printError("sh: " + e.text());
+            return 1;
+        } finally {
+            if (!arguments.isEmpty() && !own.isEmpty()) {
+                own.keySet().forEach(variables::remove);
+                own.keySet().stream()
+                        .filter(before::containsKey)
+                        .forEach(name -> variables.put(name, before.getOrDefault(name, "")));
+            }
+        }
+    }
+
+    private int run(List<String> arguments, Io io) throws IOException, InterruptedException {
+        Commands.Program program = Commands.find(name(arguments.getFirst()));
+        if (program == null) {
+            io.printError("sh: " + arguments.getFirst() + ": not found");
+            return 127;
+        }
+        try {
+            return program.run(this, arguments.subList(1, arguments.size()), io);
+        } catch (FileException e) {
+            io.printError(name(arguments.getFirst()) + ": " + e.text());
+            return 1;
+        }
+    }
+
+    /** The streams of a command with redirections. Files are written once it has exited. */
+    private final class Redirected implements AutoCloseable {
+
+        private final Map<String, ByteArrayOutputStream> written = new LinkedHashMap<>();
+        private Io io;
+
+        Redirected(Io usual, List<Redirect> redirects) throws IOException, InterruptedException {
+            io = usual;
+            for (Redirect redirect : redirects) {
+                String to = WordExpansion.text(Shell.this, redirect.to());
+                if (redirect.operator().equals("<")) {
+                    byte[] content = to.equals("/dev/null") ? new byte[0] : files.read(path(to));
+                    io = new Io(new ByteArrayInputStream(content), io.out(), io.err());
+                } else {
+                    OutputStream target = to.equals("&1") ? io.out() : to.equals("&2") ? io.err() : file(to, redirect);
+                    io = redirect.stream() == 2 ? new Io(io.in(), io.out(), target) : new Io(io.in(), target, io.err());
+                }
+            }
+        }
+
+        private OutputStream file(String to, Redirect redirect) throws IOException {
+            if (to.equals("/dev/null")) {
+                return OutputStream.nullOutputStream();
+            }
+            ByteArrayOutputStream content = new Limited();
+            if (redirect.operator().equals(">>") && files.find(path(to)).isPresent()) {
+                content.write(files.read(path(to)));
+            }
+            written.put(path(to), content);
+            return content;
+        }
+
+        @Override
+        public void close() throws FileException {
+            for (Map.Entry<String, ByteArrayOutputStream> file : written.entrySet()) {
+                files.write(file.getKey(), file.getValue().toByteArray(), 0644, shellEnvironment.now());
+            }
+        }
+    }
+
+    /** Returns a script's output without trailing newlines. */
+    String output(String script) throws IOException, InterruptedException {
+        ByteArrayOutputStream out = new Limited();
+        script(script, new Io(InputStream.nullInputStream(), out, terminal.err()));
+        return out.toString(StandardCharsets.UTF_8).replaceAll("\n+$", "");
+    }
+
+    /** Returns a variable's value; empty if it is unset. */
+    String variable(String name) {
+        return switch (name) {
+            case "?" -> Integer.toString(status);
+            case "$" -> "1";
+            case "#" -> "0";
+            case "PWD" -> directory;
+            default -> variables.getOrDefault(name, "");
+        };
+    }
+
+    void set(String name, String value) {
+        variables.put(name, value);
+    }
+
+    void unset(String name) {
+        variables.remove(name);
+    }
+
+    Map<String, String> variables() {
+        return variables;
+    }
+
+    int status() {
+        return status;
+    }
+
+    String directory() {
+        return directory;
+    }
+
+    void go(String to) {
+        directory = to;
+    }
+
+    ContainerFileSystem files() {
+        return files;
+    }
+
+    ShellEnvironment host() {
+        return shellEnvironment;
+    }
+
+    ExecStreams terminal() {
+        return terminal;
+    }
+
+    String path(String typed) {
+        return ContainerFileSystem.absolute(directory, typed);
+    }
+
+    /** Returns the files that match a glob with wildcards in its last segment. */
+    List<String> matching(String typed) {
+        int slash = typed.lastIndexOf('/');
+        String shown = typed.substring(0, slash + 1);
+        StringBuilder pattern = new StringBuilder();
+        typed.substring(slash + 1)
+                .chars()
+                .forEach(c -> pattern.append(c == '*' ? ".*" : c == '?' ? "." : Pattern.quote(Character.toString(c))));
+        return files.names(path(shown.isEmpty() ? "." : shown)).stream()
+                .filter(name -> !name.startsWith(".") || typed.startsWith("."))
+                .filter(name -> name.matches(pattern.toString()))
+                .map(name -> shown + name)
+                .toList();
+    }
+}

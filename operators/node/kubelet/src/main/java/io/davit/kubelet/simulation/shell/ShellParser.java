@@ -1,0 +1,245 @@
+package io.davit.kubelet.simulation.shell;
+
+import io.davit.kubelet.simulation.shell.ShellSyntax.Choice;
+import io.davit.kubelet.simulation.shell.ShellSyntax.Command;
+import io.davit.kubelet.simulation.shell.ShellSyntax.Each;
+import io.davit.kubelet.simulation.shell.ShellSyntax.Either;
+import io.davit.kubelet.simulation.shell.ShellSyntax.Loop;
+import io.davit.kubelet.simulation.shell.ShellSyntax.Pipeline;
+import io.davit.kubelet.simulation.shell.ShellSyntax.Redirect;
+import io.davit.kubelet.simulation.shell.ShellSyntax.Sequence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Parses the commonly used subset of the POSIX shell language: lists, pipes, redirections, {@code if}, {@code for} and
+ * {@code while}.
+ */
+final class ShellParser {
+
+    private static final Pattern OPERATOR = Pattern.compile("&&|\\|\\||;|\\||&(?!\\d)|\\(|\\)|\n");
+    private static final Pattern REDIRECT = Pattern.compile("([0-2]?)(>>|>|<)[ \t]*");
+    private static final Set<String> ENDS = Set.of("then", "else", "elif", "fi", "do", "done", "}", ")");
+
+    private final List<String> tokens;
+    private int at;
+
+    private ShellParser(List<String> tokens) {
+        this.tokens = tokens;
+    }
+
+    /** Thrown when a script is incomplete or has a syntax error. */
+    static final class SyntaxException extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        SyntaxException(String message) {
+            super(message, null, false, false);
+        }
+    }
+
+    static ShellSyntax parse(String script) {
+        ShellParser parser = new ShellParser(tokens(script));
+        ShellSyntax all = parser.sequence();
+        if (parser.at < parser.tokens.size()) {
+            throw unexpected(parser.peek());
+        }
+        return all;
+    }
+
+    private static SyntaxException unexpected(String token) {
+        String shown = token.equals("\n") ? "newline" : token.isEmpty() ? "end of file" : token;
+        return new SyntaxException("syntax error: unexpected \"" + shown + "\"");
+    }
+
+    private static List<String> tokens(String script) {
+        List<String> tokens = new ArrayList<>();
+        int i = 0;
+        while (i < script.length()) {
+            char c = script.charAt(i);
+            Matcher operator = OPERATOR.matcher(script).region(i, script.length());
+            Matcher redirect = REDIRECT.matcher(script).region(i, script.length());
+            if (c == ' ' || c == '\t' || c == '\r') {
+                i++;
+            } else if (c == '#') {
+                int end = script.indexOf('\n', i);
+                i = end < 0 ? script.length() : end;
+            } else if (redirect.lookingAt()) {
+                int end = wordEnd(script, redirect.end());
+                tokens.add(redirect.group(1) + redirect.group(2) + script.substring(redirect.end(), end));
+                i = end;
+            } else if (operator.lookingAt()) {
+                tokens.add(operator.group());
+                i = operator.end();
+            } else {
+                int end = wordEnd(script, i);
+                tokens.add(script.substring(i, end));
+                i = end;
+            }
+        }
+        return tokens;
+    }
+
+    /**
+     * Returns the index after the word that starts at {@code from}. Blanks within quotes and {@code $(…)} are part of
+     * the word.
+     */
+    private static int wordEnd(String script, int from) {
+        int i = from;
+        while (i < script.length()) {
+            char c = script.charAt(i);
+            if (c == '\\') {
+                i += 2;
+            } else if (c == '\'' || c == '`') {
+                i = behind(script, i, c);
+            } else if (c == '"') {
+                i = WordExpansion.quoteEnd(script, i);
+            } else if (script.startsWith("$(", i)) {
+                i = WordExpansion.bracketEnd(script, i + 1);
+            } else if (" \t\r\n;&|()<>".indexOf(c) >= 0 && !(c == '&' && i == from)) {
+                return i;
+            } else {
+                i++;
+            }
+        }
+        return Math.min(i, script.length());
+    }
+
+    static int behind(String script, int quote, char c) {
+        int end = script.indexOf(c, quote + 1);
+        if (end < 0) {
+            throw new SyntaxException("syntax error: unterminated quoted string");
+        }
+        return end + 1;
+    }
+
+    private String peek() {
+        return at < tokens.size() ? tokens.get(at) : "";
+    }
+
+    private boolean accept(String token) {
+        boolean there = at < tokens.size() && peek().equals(token);
+        at += there ? 1 : 0;
+        return there;
+    }
+
+    private void expect(String token) {
+        if (!accept(token)) {
+            throw unexpected(peek());
+        }
+    }
+
+    private void skipLines() {
+        while (accept("\n") || accept(";")) {
+            // the next one
+        }
+    }
+
+    private ShellSyntax sequence() {
+        List<ShellSyntax> parts = new ArrayList<>();
+        skipLines();
+        while (at < tokens.size() && !ENDS.contains(peek())) {
+            parts.add(list());
+            if (!accept(";") && !accept("\n") && !accept("&")) {
+                break;
+            }
+            skipLines();
+        }
+        return parts.size() == 1 ? parts.getFirst() : new Sequence(parts);
+    }
+
+    private ShellSyntax list() {
+        ShellSyntax left = pipeline();
+        while (peek().equals("&&") || peek().equals("||")) {
+            boolean and = tokens.get(at++).equals("&&");
+            skipLines();
+            left = new Either(left, and, pipeline());
+        }
+        return left;
+    }
+
+    private ShellSyntax pipeline() {
+        boolean not = accept("!");
+        List<ShellSyntax> parts = new ArrayList<>(List.of(command()));
+        while (accept("|")) {
+            skipLines();
+            parts.add(command());
+        }
+        return parts.size() == 1 && !not ? parts.getFirst() : new Pipeline(parts, not);
+    }
+
+    private ShellSyntax command() {
+        return switch (peek()) {
+            case "while", "until" -> loop(tokens.get(at++).equals("until"));
+            case "for" -> each();
+            case "if" -> choice();
+            case "(" -> inside("(", ")");
+            case "{" -> inside("{", "}");
+            default -> simple();
+        };
+    }
+
+    private ShellSyntax inside(String open, String close) {
+        expect(open);
+        ShellSyntax body = sequence();
+        expect(close);
+        return body;
+    }
+
+    private ShellSyntax loop(boolean until) {
+        ShellSyntax condition = sequence();
+        return new Loop(condition, until, inside("do", "done"));
+    }
+
+    private ShellSyntax each() {
+        expect("for");
+        String name = peek();
+        at++;
+        List<String> words = new ArrayList<>();
+        if (accept("in")) {
+            while (at < tokens.size() && !peek().equals(";") && !peek().equals("\n")) {
+                words.add(tokens.get(at++));
+            }
+        }
+        skipLines();
+        return new Each(name, words, inside("do", "done"));
+    }
+
+    private ShellSyntax choice() {
+        at++;
+        ShellSyntax condition = sequence();
+        expect("then");
+        ShellSyntax then = sequence();
+        if (peek().equals("elif")) {
+            return new Choice(condition, then, choice());
+        }
+        ShellSyntax otherwise = accept("else") ? sequence() : new Sequence(List.of());
+        expect("fi");
+        return new Choice(condition, then, otherwise);
+    }
+
+    private ShellSyntax simple() {
+        List<String> words = new ArrayList<>();
+        List<Redirect> redirects = new ArrayList<>();
+        while (at < tokens.size() && !OPERATOR.matcher(peek()).matches()) {
+            String token = tokens.get(at++);
+            Matcher redirect = REDIRECT.matcher(token);
+            if (!redirect.lookingAt()) {
+                words.add(token);
+            } else if (redirect.end() == token.length()) {
+                throw unexpected(peek());
+            } else {
+                int usual = redirect.group(2).equals("<") ? 0 : 1;
+                int stream = redirect.group(1).isEmpty() ? usual : Integer.parseInt(redirect.group(1));
+                redirects.add(new Redirect(stream, redirect.group(2), token.substring(redirect.end())));
+            }
+        }
+        if (words.isEmpty() && redirects.isEmpty()) {
+            throw unexpected(peek());
+        }
+        return new Command(words, redirects);
+    }
+}

@@ -1,0 +1,70 @@
+package io.davit.kubelet.simulation.shell;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The syntax tree of a script. Words are unexpanded, with their quotes and dollar signs. */
+sealed interface ShellSyntax {
+
+    /** Returns the command names that appear literally in the script. */
+    Stream<String> commands();
+
+    /**
+     * @param to a file, or {@code &1} to duplicate another stream
+     */
+    record Redirect(int stream, String operator, String to) {}
+
+    record Command(List<String> words, List<Redirect> redirects) implements ShellSyntax {
+        @Override
+        public Stream<String> commands() {
+            return words.stream()
+                    .filter(word -> !word.matches("(?s)[A-Za-z_][A-Za-z0-9_]*=.*"))
+                    .limit(1);
+        }
+    }
+
+    record Pipeline(List<ShellSyntax> parts, boolean not) implements ShellSyntax {
+        @Override
+        public Stream<String> commands() {
+            return parts.stream().flatMap(ShellSyntax::commands);
+        }
+    }
+
+    /**
+     * @param and true for {@code &&}, false for {@code ||}
+     */
+    record Either(ShellSyntax left, boolean and, ShellSyntax right) implements ShellSyntax {
+        @Override
+        public Stream<String> commands() {
+            return Stream.concat(left.commands(), right.commands());
+        }
+    }
+
+    record Sequence(List<ShellSyntax> parts) implements ShellSyntax {
+        @Override
+        public Stream<String> commands() {
+            return parts.stream().flatMap(ShellSyntax::commands);
+        }
+    }
+
+    record Loop(ShellSyntax condition, boolean until, ShellSyntax body) implements ShellSyntax {
+        @Override
+        public Stream<String> commands() {
+            return Stream.concat(condition.commands(), body.commands());
+        }
+    }
+
+    record Each(String name, List<String> words, ShellSyntax body) implements ShellSyntax {
+        @Override
+        public Stream<String> commands() {
+            return body.commands();
+        }
+    }
+
+    record Choice(ShellSyntax condition, ShellSyntax then, ShellSyntax otherwise) implements ShellSyntax {
+        @Override
+        public Stream<String> commands() {
+            return Stream.of(condition, then, otherwise).flatMap(ShellSyntax::commands);
+        }
+    }
+}

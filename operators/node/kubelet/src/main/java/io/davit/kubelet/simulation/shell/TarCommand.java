@@ -1,0 +1,208 @@
+package io.davit.kubelet.simulation.shell;
+
+import io.davit.kubelet.simulation.shell.Disk.Entry;
+import io.davit.kubelet.simulation.shell.Shell.Io;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Implements {@code tar}, which {@code kubectl cp} runs in the container.
+ *
+ * @see <a href="https://pubs.opengroup.org/onlinepubs/9799919799/utilities/pax.html">pax, with the formats ustar and
+ *     pax</a>
+ */
+final class TarCommand {
+
+    private static final int BLOCK = 512;
+    private static final int LARGEST = 32 << 20;
+    private static final int LONGEST_NAME = 100;
+    private static final Pattern PAX_PATH = Pattern.compile("(?:^|\n)\\d+ path=([^\n]*)\n");
+
+    private TarCommand() {}
+
+    static int run(Shell shell, List<String> arguments, Io io) throws IOException {
+        String directory = shell.directory();
+        String file = "-";
+        String options = "";
+        List<String> names = new ArrayList<>();
+        for (int i = 0; i < arguments.size(); i++) {
+            String word = arguments.get(i);
+            if (word.equals("-C") && i + 1 < arguments.size()) {
+                directory = shell.path(arguments.get(++i));
+            } else if (!word.startsWith("--") && (i == 0 || (word.startsWith("-") && word.length() > 1))) {
+                options += word;
+                if (word.endsWith("f") && i + 1 < arguments.size()) {
+                    file = arguments.get(++i);
+                }
+            } else if (!word.startsWith("--")) {
+                names.add(word);
+            }
+        }
+        if (options.contains("z") || options.contains("j")) {
+            throw new FileException("compression is not supported");
+        }
+        if (options.contains("c")) {
+            create(shell, directory, file, names, io);
+        } else {
+            InputStream in = file.equals("-")
+                    ? io.in()
+                    : new ByteArrayInputStream(shell.files().read(shell.path(file)));
+            read(shell, directory, in, options.contains("x"), io);
+        }
+        return 0;
+    }
+
+    private static void create(Shell shell, String directory, String file, List<String> names, Io io)
+            throws IOException {
+        ByteArrayOutputStream kept = new ByteArrayOutputStream();
+        OutputStream out = file.equals("-") ? io.out() : kept;
+        for (String name : names) {
+            String path = ContainerFileSystem.absolute(directory, name);
+            if (shell.files().find(path).isEmpty()) {
+                throw new FileException(name + ": " + FileException.MISSING);
+            }
+            add(shell, path, name.replaceFirst("^/+", ""), out);
+        }
+        out.write(new byte[2 * BLOCK]);
+        if (!file.equals("-")) {
+            shell.files()
+                    .write(
+                            shell.path(file),
+                            kept.toByteArray(),
+                            0644,
+                            shell.host().now());
+        }
+    }
+
+    private static void add(Shell shell, String path, String name, OutputStream out) throws IOException {
+        Entry entry = shell.files().find(path).orElseThrow();
+        byte[] content = entry.bytes();
+        if (name.length() > LONGEST_NAME) {
+            byte[] longer = pax(name);
+            out.write(head("pax", longer.length, 0644, entry, 'x'));
+            write(longer, out);
+        }
+        out.write(head(name, content.length, entry.mode(), entry, entry.isDirectory() ? '5' : '0'));
+        write(content, out);
+        if (entry.isDirectory()) {
+            for (String child : shell.files().names(path)) {
+                add(shell, ContainerFileSystem.absolute(path, child), name + "/" + child, out);
+            }
+        }
+    }
+
+    private static byte[] pax(String name) {
+        String record = " path=" + name + "\n";
+        int length = record.getBytes(StandardCharsets.UTF_8).length;
+        int whole = length + Integer.toString(length).length();
+        whole = length + Integer.toString(whole).length();
+        return (whole + record).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static void write(byte[] content, OutputStream out) throws IOException {
+        out.write(content);
+        out.write(new byte[(BLOCK - content.length % BLOCK) % BLOCK]);
+    }
+
+    private static byte[] head(String name, int size, int mode, Entry entry, char type) {
+        byte[] head = new byte[BLOCK];
+        put(head, 0, name.substring(0, Math.min(name.length(), LONGEST_NAME)));
+        put(head, 100, "%07o".formatted(mode));
+        put(head, 108, "%07o".formatted(0));
+        put(head, 116, "%07o".formatted(0));
+        put(head, 124, "%011o".formatted(size));
+        put(head, 136, "%011o".formatted(entry.time().getEpochSecond()));
+        put(head, 148, "        ");
+        head[156] = (byte) type;
+        put(head, 257, "ustar");
+        put(head, 263, "00");
+        int sum = 0;
+        for (byte each : head) {
+            sum += each & 0xff;
+        }
+        put(head, 148, "%06o".formatted(sum));
+        head[154] = 0;
+        return head;
+    }
+
+    private static void put(byte[] head, int at, String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        System.arraycopy(bytes, 0, head, at, Math.min(bytes.length, LONGEST_NAME));
+    }
+
+    private static void read(Shell shell, String directory, InputStream in, boolean extract, Io io) throws IOException {
+        String longer = "";
+        for (byte[] head = in.readNBytes(BLOCK); head.length == BLOCK && head[0] != 0; head = in.readNBytes(BLOCK)) {
+            String name = longer.isEmpty() ? name(head) : longer;
+            longer = "";
+            byte[] content = content(in, head);
+            char type = (char) head[156];
+            if (type == 'x') {
+                Matcher path = PAX_PATH.matcher(new String(content, StandardCharsets.UTF_8));
+                longer = path.find() ? path.group(1) : "";
+            } else if (type == 'L') {
+                longer = new String(content, StandardCharsets.UTF_8).replace("\0", "");
+            } else if (!extract) {
+                io.print(name);
+            } else if (type == '0' || type == 0 || type == '5') {
+                extract(shell, ContainerFileSystem.absolute(directory, name), type == '5', content, (int)
+                        octal(head, 100, 8));
+            }
+        }
+    }
+
+    private static void extract(Shell shell, String path, boolean directory, byte[] content, int mode)
+            throws FileException {
+        if (directory) {
+            FileCommands.makeAll(shell, path);
+        } else {
+            FileCommands.makeAll(shell, path.substring(0, Math.max(1, path.lastIndexOf('/'))));
+            shell.files().write(path, content, mode & 0777, shell.host().now());
+        }
+    }
+
+    private static byte[] content(InputStream in, byte[] head) throws IOException {
+        long size = octal(head, 124, 12);
+        if (size > LARGEST) {
+            throw new FileException(FileException.FULL);
+        }
+        byte[] content = in.readNBytes((int) size);
+        int rest = (int) ((BLOCK - size % BLOCK) % BLOCK);
+        if (content.length < size || in.readNBytes(rest).length < rest) {
+            throw new EOFException("short read");
+        }
+        return content;
+    }
+
+    private static String name(byte[] head) {
+        String prefix = text(head, 345, 155);
+        boolean ustar = text(head, 257, 5).equals("ustar");
+        return (ustar && !prefix.isEmpty() ? prefix + "/" : "") + text(head, 0, LONGEST_NAME);
+    }
+
+    private static String text(byte[] head, int from, int length) {
+        int end = from;
+        while (end < from + length && head[end] != 0) {
+            end++;
+        }
+        return new String(Arrays.copyOfRange(head, from, end), StandardCharsets.UTF_8);
+    }
+
+    private static long octal(byte[] head, int from, int length) throws FileException {
+        String digits = text(head, from, length).strip();
+        if (!digits.matches("[0-7]{0,12}")) {
+            throw new FileException("invalid tar header");
+        }
+        return digits.isEmpty() ? 0 : Long.parseLong(digits, 8);
+    }
+}

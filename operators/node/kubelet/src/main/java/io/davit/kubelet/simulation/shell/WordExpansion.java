@@ -1,0 +1,212 @@
+package io.davit.kubelet.simulation.shell;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Expands a command's words into arguments: quotes, variables, {@code $(…)}, {@code $((…))}, {@code ~} and {@code *}.
+ */
+final class WordExpansion {
+
+    private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*|[0-9?$#@*!]");
+    private static final Pattern BRACED =
+            Pattern.compile("([A-Za-z_][A-Za-z0-9_]*|[0-9?#@*])(?::?([-=+?])(.*))?", Pattern.DOTALL);
+
+    private final Shell shell;
+    private final List<String> fields = new ArrayList<>();
+    private final StringBuilder field = new StringBuilder();
+    private boolean begun;
+    private boolean pattern;
+
+    private WordExpansion(Shell shell) {
+        this.shell = shell;
+    }
+
+    static List<String> expand(Shell shell, List<String> words) throws IOException, InterruptedException {
+        List<String> all = new ArrayList<>();
+        for (String word : words) {
+            WordExpansion expansion = new WordExpansion(shell);
+            expansion.read(word, false);
+            expansion.end();
+            all.addAll(expansion.fields);
+        }
+        return all;
+    }
+
+    /** Expands a word into a single argument, without field splitting. */
+    static String text(Shell shell, String word) throws IOException, InterruptedException {
+        WordExpansion expansion = new WordExpansion(shell);
+        expansion.read(word, true);
+        return expansion.field.toString();
+    }
+
+    private void end() {
+        if (!begun) {
+            return;
+        }
+        String done = field.toString();
+        List<String> files = pattern ? shell.matching(done) : List.of();
+        if (files.isEmpty()) {
+            fields.add(done);
+        } else {
+            fields.addAll(files);
+        }
+        field.setLength(0);
+        begun = false;
+        pattern = false;
+    }
+
+    private void add(String text) {
+        field.append(text);
+        begun = true;
+    }
+
+    /** Appends the result of an expansion. Outside quotes, blanks split it into separate arguments. */
+    private void addSplit(String text, boolean whole) {
+        if (whole) {
+            add(text);
+            return;
+        }
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isWhitespace(text.charAt(i))) {
+                end();
+            } else {
+                add(text.substring(i, i + 1));
+            }
+        }
+    }
+
+    private void read(String word, boolean whole) throws IOException, InterruptedException {
+        if (word.equals("~") || word.startsWith("~/")) {
+            add(shell.variable("HOME"));
+            read(word.substring(1), whole);
+            return;
+        }
+        int i = 0;
+        while (i < word.length()) {
+            char c = word.charAt(i);
+            if (c == '\'') {
+                int end = ShellParser.behind(word, i, c);
+                add(word.substring(i + 1, end - 1));
+                i = end;
+            } else if (c == '"') {
+                int end = quoteEnd(word, i);
+                add("");
+                quoted(word.substring(i + 1, end - 1));
+                i = end;
+            } else if (c == '\\' && i + 1 < word.length()) {
+                add(word.charAt(i + 1) == '\n' ? "" : word.substring(i + 1, i + 2));
+                i += 2;
+            } else if (c == '$' || c == '`') {
+                i = dollar(word, i, whole);
+            } else {
+                pattern |= c == '*' || c == '?';
+                add(word.substring(i, ++i));
+            }
+        }
+    }
+
+    private void quoted(String text) throws IOException, InterruptedException {
+        int i = 0;
+        while (i < text.length()) {
+            char c = text.charAt(i);
+            if (c == '\\' && i + 1 < text.length() && "$`\"\\\n".indexOf(text.charAt(i + 1)) >= 0) {
+                add(text.charAt(i + 1) == '\n' ? "" : text.substring(i + 1, i + 2));
+                i += 2;
+            } else if (c == '$' || c == '`') {
+                i = dollar(text, i, true);
+            } else {
+                add(text.substring(i, ++i));
+            }
+        }
+    }
+
+    /** Expands a {@code $} expression, and returns the index after it. */
+    private int dollar(String text, int from, boolean whole) throws IOException, InterruptedException {
+        if (text.charAt(from) == '`') {
+            int end = ShellParser.behind(text, from, '`');
+            addSplit(shell.output(text.substring(from + 1, end - 1)), whole);
+            return end;
+        }
+        if (text.startsWith("$((", from)) {
+            int end = bracketEnd(text, from + 1);
+            add(Long.toString(Arithmetic.value(shell, text.substring(from + 3, end - 2))));
+            return end;
+        }
+        if (text.startsWith("$(", from)) {
+            int end = bracketEnd(text, from + 1);
+            addSplit(shell.output(text.substring(from + 2, end - 1)), whole);
+            return end;
+        }
+        if (text.startsWith("${", from)) {
+            int end = text.indexOf('}', from);
+            if (end < 0) {
+                throw new ShellParser.SyntaxException("syntax error: missing '}'");
+            }
+            addSplit(braced(text.substring(from + 2, end)), whole);
+            return end + 1;
+        }
+        Matcher name = VARIABLE.matcher(text).region(from + 1, text.length());
+        if (!name.lookingAt()) {
+            add("$");
+            return from + 1;
+        }
+        addSplit(shell.variable(name.group()), whole);
+        return name.end();
+    }
+
+    private String braced(String inside) throws IOException, InterruptedException {
+        if (inside.startsWith("#") && inside.length() > 1) {
+            return Integer.toString(shell.variable(inside.substring(1)).length());
+        }
+        Matcher parts = BRACED.matcher(inside);
+        if (!parts.matches()) {
+            throw new ShellParser.SyntaxException("syntax error: bad substitution");
+        }
+        String value = shell.variable(parts.group(1));
+        String operator = parts.group(2) == null ? "" : parts.group(2);
+        return switch (operator) {
+            case "-", "=", "?" -> value.isEmpty() ? text(shell, parts.group(3)) : value;
+            case "+" -> value.isEmpty() ? "" : text(shell, parts.group(3));
+            default -> value;
+        };
+    }
+
+    /** Returns the index after the matching closing double quote. */
+    static int quoteEnd(String text, int quote) {
+        int i = quote + 1;
+        while (i < text.length()) {
+            char c = text.charAt(i);
+            if (c == '"') {
+                return i + 1;
+            }
+            i = c == '\\' ? i + 2 : text.startsWith("$(", i) ? bracketEnd(text, i + 1) : i + 1;
+        }
+        throw new ShellParser.SyntaxException("syntax error: unterminated quoted string");
+    }
+
+    /** Returns the index after the matching closing parenthesis. */
+    static int bracketEnd(String text, int bracket) {
+        int depth = 0;
+        int i = bracket;
+        while (i < text.length()) {
+            char c = text.charAt(i);
+            if (c == '\\') {
+                i++;
+            } else if (c == '\'' || c == '`') {
+                i = ShellParser.behind(text, i, c) - 1;
+            } else if (c == '"') {
+                i = quoteEnd(text, i) - 1;
+            } else if (c == '(') {
+                depth++;
+            } else if (c == ')' && --depth == 0) {
+                return i + 1;
+            }
+            i++;
+        }
+        throw new ShellParser.SyntaxException("syntax error: missing ')'");
+    }
+}

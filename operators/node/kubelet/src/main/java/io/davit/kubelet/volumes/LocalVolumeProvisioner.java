@@ -1,0 +1,258 @@
+package io.davit.kubelet.volumes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LocalVolumeSource;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.VolumeNodeAffinityBuilder;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Creates the {@code local} StorageClass, which is the default if there is no other, and provisions and expands its volumes. */
+public final class LocalVolumeProvisioner implements Controller {
+
+    /** The annotation in which a real node publishes the directory that holds its volumes. */
+    public static final String DIRECTORY = "davit.io/volume-directory";
+
+    /** The provisioner of volumes that are directories on real nodes. */
+    public static final String ON_NODES = "davit.io/local-path";
+
+    private static final String CLASS = "local";
+    private static final String ASKED = "volume.kubernetes.io/storage-provisioner";
+    private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
+    private static final String PROVISIONED = "pv.kubernetes.io/provisioned-by";
+    private static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
+    private static final String STORAGE = "storage";
+    private static final Key START = new Key(null, CLASS);
+
+    private final String provisioner;
+
+    /** Creates the provisioner for simulated nodes, whose volumes have no backing storage. */
+    public LocalVolumeProvisioner() {
+        this("simulated.davit.io/local");
+    }
+
+    private LocalVolumeProvisioner(String provisioner) {
+        this.provisioner = provisioner;
+    }
+
+    /** Returns the provisioner for real nodes, where a volume is a directory on the node of its first pod. */
+    public static LocalVolumeProvisioner onNodes() {
+        return new LocalVolumeProvisioner(ON_NODES);
+    }
+
+    @Override
+    public String name() {
+        return "local-volumes";
+    }
+
+    @Override
+    public Reconciler start(Cluster cluster) {
+        Cache<StorageClass> classes = cluster.cache(StorageClass.class);
+        Cache<PersistentVolumeClaim> claims = cluster.watch(
+                PersistentVolumeClaim.class,
+                claim -> isAsked(claim, classes) || needsExpansion(claim) ? Key.of(claim) : null);
+        Cache<PersistentVolume> volumes =
+                cluster.watch(PersistentVolume.class, volume -> isLeft(volume) ? Key.of(volume) : null);
+        cluster.enqueue(START);
+        ControlPlaneCluster.of(cluster)
+                .addStartupCheck(() -> classes.size() > 0 ? Optional.empty() : Optional.of("StorageClass " + CLASS));
+        return key -> {
+            if (key.namespace() != null) {
+                claims.get(key).filter(claim -> isAsked(claim, classes)).ifPresent(claim -> provide(cluster, claim));
+                claims.get(key)
+                        .filter(LocalVolumeProvisioner::needsExpansion)
+                        .ifPresent(claim -> expand(cluster, claim, volumes));
+            } else if (key.equals(START) && classes.all().isEmpty()) {
+                create(cluster, storageClass());
+            } else {
+                volumes.get(key)
+                        .filter(this::isLeft)
+                        .ifPresent(volume -> cluster.api().deleteUnchanged(volume, DeletionPropagation.BACKGROUND));
+            }
+            return Result.done();
+        };
+    }
+
+    /** Returns whether the PVC is ready to be provisioned here. Some wait until a node is selected for their pod. */
+    private boolean isAsked(PersistentVolumeClaim claim, Cache<StorageClass> classes) {
+        String volume = claim.getSpec().getVolumeName();
+        Map<String, String> annotations =
+                Objects.requireNonNullElse(claim.getMetadata().getAnnotations(), Map.of());
+        String storage = claim.getSpec().getStorageClassName();
+        return (volume == null || volume.isEmpty())
+                && claim.getMetadata().getDeletionTimestamp() == null
+                && (provisioner.equals(annotations.get(ASKED))
+                        || (annotations.containsKey(SELECTED_NODE)
+                                && storage != null
+                                && classes.get(new Key(null, storage))
+                                        .filter(found -> provisioner.equals(found.getProvisioner()))
+                                        .isPresent()));
+    }
+
+    private static boolean needsExpansion(PersistentVolumeClaim claim) {
+        if (claim.getStatus() == null || !"Bound".equals(claim.getStatus().getPhase())) {
+            return false;
+        }
+        Quantity capacity = claim.getStatus().getCapacity().get(STORAGE);
+        Quantity requested = claim.getSpec().getResources().getRequests().get(STORAGE);
+        return capacity != null && requested != null && requested.compareTo(capacity) > 0;
+    }
+
+    /** These volumes have no size limit, so only the recorded capacity changes. */
+    private void expand(Cluster cluster, PersistentVolumeClaim claim, Cache<PersistentVolume> volumes) {
+        Quantity size = claim.getSpec().getResources().getRequests().get(STORAGE);
+        if (size == null) {
+            return;
+        }
+        Optional.ofNullable(claim.getSpec().getVolumeName())
+                .flatMap(name -> volumes.get(new Key(null, name)))
+                .filter(this::isOwn)
+                .ifPresent(volume -> {
+                    setCapacity(cluster, volume, "", "spec", size);
+                    setCapacity(cluster, claim, "/status", "status", size);
+                    cluster.events()
+                            .from(provisioner)
+                            .normal(claim, "VolumeResizeSuccessful", "Resize volume succeeded");
+                });
+    }
+
+    private static void setCapacity(
+            Cluster cluster, HasMetadata object, String subresource, String part, Quantity size) {
+        ObjectMeta meta = object.getMetadata();
+        cluster.api()
+                .send(
+                        "PATCH",
+                        Kind.of(object).path(meta.getNamespace(), meta.getName()) + subresource,
+                        "application/merge-patch+json",
+                        Map.of(
+                                "metadata",
+                                Map.of("uid", meta.getUid()),
+                                part,
+                                Map.of("capacity", Map.of(STORAGE, size))));
+    }
+
+    private boolean isOwn(PersistentVolume volume) {
+        return volume.getMetadata().getAnnotations() != null
+                && provisioner.equals(volume.getMetadata().getAnnotations().get(PROVISIONED));
+    }
+
+    /** Returns whether the volume was provisioned here and its PVC is deleted. */
+    private boolean isLeft(PersistentVolume volume) {
+        return isOwn(volume)
+                && volume.getStatus() != null
+                && "Released".equals(volume.getStatus().getPhase())
+                && "Delete".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())
+                && volume.getMetadata().getDeletionTimestamp() == null;
+    }
+
+    private StorageClass storageClass() {
+        return new StorageClassBuilder()
+                .withNewMetadata()
+                .withName(CLASS)
+                .addToAnnotations(DEFAULT_CLASS, "true")
+                .endMetadata()
+                .withProvisioner(provisioner)
+                .withReclaimPolicy("Delete")
+                .withVolumeBindingMode(provisioner.equals(ON_NODES) ? "WaitForFirstConsumer" : "Immediate")
+                .build();
+    }
+
+    private void provide(Cluster cluster, PersistentVolumeClaim claim) {
+        String name = "pvc-" + claim.getMetadata().getUid();
+        PersistentVolume volume = new PersistentVolumeBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .addToAnnotations(PROVISIONED, provisioner)
+                .endMetadata()
+                .withNewSpec()
+                .withCapacity(claim.getSpec().getResources().getRequests())
+                .withAccessModes(claim.getSpec().getAccessModes())
+                .withVolumeMode(claim.getSpec().getVolumeMode())
+                .withStorageClassName(claim.getSpec().getStorageClassName())
+                .withPersistentVolumeReclaimPolicy("Delete")
+                .withNewHostPath("/var/lib/davit/volumes/" + name, "DirectoryOrCreate")
+                .withNewClaimRef()
+                .withApiVersion("v1")
+                .withKind("PersistentVolumeClaim")
+                .withNamespace(claim.getMetadata().getNamespace())
+                .withName(claim.getMetadata().getName())
+                .withUid(claim.getMetadata().getUid())
+                .endClaimRef()
+                .endSpec()
+                .build();
+        if (provisioner.equals(ON_NODES) && !placeOnNode(cluster, claim, volume)) {
+            return;
+        }
+        if (create(cluster, volume)) {
+            String message = "Successfully provisioned volume " + name;
+            cluster.events().from(provisioner).normal(claim, "ProvisioningSucceeded", message);
+        }
+    }
+
+    /** Pins the volume to the selected node. Returns false if no node is selected yet. */
+    private static boolean placeOnNode(Cluster cluster, PersistentVolumeClaim claim, PersistentVolume volume) {
+        String name = claim.getMetadata().getAnnotations().get(SELECTED_NODE);
+        if (name == null) {
+            return false;
+        }
+        ObjectMeta node = cluster.api()
+                .get(Node.class, null, name)
+                .orElseThrow(() -> new IllegalStateException("node " + name + " does not exist"))
+                .getMetadata();
+        String directory = node.getAnnotations().get(DIRECTORY);
+        if (directory == null) {
+            // A kubelet creates a host path but never deletes it, so the volume stays as the record of its data.
+            volume.getSpec().setPersistentVolumeReclaimPolicy("Retain");
+        } else {
+            volume.getSpec().setHostPath(null);
+            volume.getSpec()
+                    .setLocal(new LocalVolumeSource(
+                            null, directory + "/" + volume.getMetadata().getName()));
+        }
+        String hostname = node.getLabels().getOrDefault("kubernetes.io/hostname", name);
+        volume.getSpec()
+                .setNodeAffinity(new VolumeNodeAffinityBuilder()
+                        .withNewRequired()
+                        .addNewNodeSelectorTerm()
+                        .addToMatchExpressions(
+                                new NodeSelectorRequirement("kubernetes.io/hostname", "In", List.of(hostname)))
+                        .endNodeSelectorTerm()
+                        .endRequired()
+                        .build());
+        return true;
+    }
+
+    /** Creates the object. Returns false if it already exists. */
+    private static boolean create(Cluster cluster, HasMetadata object) {
+        String path = Kind.of(object).path(null, "-");
+        try {
+            cluster.api()
+                    .send("POST", path.substring(0, path.length() - 2), "application/json", object, JsonNode.class);
+            return true;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == 409) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}

@@ -1,4 +1,0 @@
-package io.davit.node.admission;
-
-/** The reason why a node rejects a pod, such as {@code OutOfcpu}. */
-public record Rejection(String reason, String message) {}

@@ -1,5 +1,0 @@
-/** Kubelet admission: decides whether a node accepts the pods that are bound to it. */
-@NullMarked
-package io.davit.node.admission;
-
-import org.jspecify.annotations.NullMarked;

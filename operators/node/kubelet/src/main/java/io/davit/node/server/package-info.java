@@ -1,5 +1,0 @@
-/** The kubelet's HTTPS API, for the API server and other authorized clients. */
-@NullMarked
-package io.davit.node.server;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Simulated containers, which start, become ready and exit as their pods specify. */
-@NullMarked
-package io.davit.node.simulation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,336 @@
+package io.davit.kubelet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.kubelet.configuration.ConfigSources;
+import io.davit.kubelet.configuration.RequiredReferences;
+import io.davit.kubelet.simulation.SimulatedRuntime;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Pods on a simulated node, at times that the tests choose. */
+class PodLifecycleTest {
+
+    private static final KubernetesSerialization YAML = new KubernetesSerialization();
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final List<String> events = new ArrayList<>();
+    private final Set<String> configMaps = new HashSet<>();
+    private final ConfigSources sources = new ConfigSources() {
+        @Override
+        public Optional<Set<String>> configMap(String name) {
+            return configMaps.contains(name) ? Optional.of(Set.of("key")) : Optional.empty();
+        }
+
+        @Override
+        public Optional<Set<String>> secret(String name) {
+            return Optional.empty();
+        }
+    };
+    private PodLifecycle.Outcome outcome =
+            new PodLifecycle.Outcome(new PodStatus(), List.of(), Optional.empty(), false);
+
+    private static Pod pod(String annotations, String spec) {
+        return YAML.unmarshal("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: p, namespace: default, uid: u, generation: 1, annotations: {%s}}
+                spec:
+                %s
+                """.formatted(annotations, complete(spec).indent(2)), Pod.class);
+    }
+
+    private static String complete(String spec) {
+        return (spec.contains("restartPolicy: Never") ? "" : "restartPolicy: Always\n")
+                + (spec.matches("(?s)(.*\n)?containers.*") ? "" : "containers: [{name: c, image: i}]\n")
+                + spec;
+    }
+
+    private Pod at(Duration time, Pod pod) {
+        outcome = PodLifecycle.of(
+                pod,
+                new PodLifecycle.Addresses("198.18.0.1", "198.18.0.2"),
+                new SimulatedRuntime(),
+                new RequiredReferences("default", sources, true),
+                START.plus(time));
+        outcome.news().forEach(podEvent -> events.add(podEvent.reason() + ": " + podEvent.message()));
+        return new PodBuilder(pod).withStatus(outcome.status()).build();
+    }
+
+    private static Duration seconds(long seconds) {
+        return Duration.ofSeconds(seconds);
+    }
+
+    private static ContainerStatus container(Pod pod) {
+        return pod.getStatus().getContainerStatuses().getFirst();
+    }
+
+    private static String condition(Pod pod, String type) {
+        PodCondition condition = pod.getStatus().getConditions().stream()
+                .filter(each -> each.getType().equals(type))
+                .findFirst()
+                .orElseThrow();
+        return condition.getStatus()
+                + (condition.getReason() == null ? "" : " " + condition.getReason())
+                + (condition.getMessage() == null ? "" : " " + condition.getMessage());
+    }
+
+    @Test
+    void anImageWithoutAProperNameIsRefused() {
+        Pod pod = at(seconds(0), pod("", "containers: [{name: c, image: 'Web:1'}]"));
+
+        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("InvalidImageName");
+    }
+
+    @Test
+    void aServerStartsAndStays() {
+        Pod pod = at(seconds(0), pod("", ""));
+
+        assertThat(pod.getStatus().getPhase()).isEqualTo("Running");
+        assertThat(pod.getStatus().getPodIP()).isEqualTo("198.18.0.2");
+        assertThat(pod.getStatus().getConditions())
+                .extracting(PodCondition::getType)
+                .containsExactly(
+                        "PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled");
+        assertThat(condition(pod, "Ready")).isEqualTo("True");
+        assertThat(events)
+                .containsExactly(
+                        "Pulled: Container image \"i\" already present on machine and can be accessed by the pod",
+                        "Created: Container created",
+                        "Started: Container started");
+        assertThat(outcome.next()).isEmpty();
+        assertThat(at(Duration.ofDays(100), pod)).as("nothing more happens").isEqualTo(pod);
+    }
+
+    @Test
+    void aCrashingContainerIsStartedAgainLaterEachTime() {
+        Pod pod = at(seconds(0), pod("simulated.davit.io/exit-code: '3'", ""));
+        assertThat(outcome.next()).contains(START.plusSeconds(1));
+
+        pod = at(seconds(1), pod);
+        assertThat(container(pod).getRestartCount())
+                .as("at once the first time")
+                .isEqualTo(1);
+        assertThat(container(pod).getLastState().getTerminated().getExitCode()).isEqualTo(3);
+
+        pod = at(seconds(2), pod);
+        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("CrashLoopBackOff");
+        assertThat(container(pod).getState().getWaiting().getMessage())
+                .isEqualTo("back-off 10s restarting failed container=c pod=p_default(u)");
+        assertThat(condition(pod, "Ready")).isEqualTo("False ContainersNotReady containers with unready status: [c]");
+        assertThat(outcome.next()).contains(START.plusSeconds(12));
+
+        pod = at(seconds(12), pod);
+        assertThat(container(pod).getRestartCount()).isEqualTo(2);
+        pod = at(seconds(13), pod);
+        assertThat(outcome.next()).contains(START.plusSeconds(33));
+        assertThat(pod.getStatus().getPhase()).isEqualTo("Running");
+    }
+
+    @Test
+    void aPodWhoseContainersAreDoneHasSucceededOrFailed() {
+        String once = "restartPolicy: Never\ncontainers: [{name: c, image: i, command: [sh, -c, 'sleep 5; exit %d']}]";
+        Pod good = at(seconds(0), pod("", once.formatted(0)));
+        assertThat(good.getStatus().getPhase()).isEqualTo("Running");
+        good = at(seconds(5), good);
+        Pod bad = at(seconds(5), at(seconds(0), pod("", once.formatted(2))));
+
+        assertThat(good.getStatus().getPhase()).isEqualTo("Succeeded");
+        assertThat(condition(good, "Ready")).isEqualTo("False PodCompleted");
+        assertThat(bad.getStatus().getPhase()).isEqualTo("Failed");
+        assertThat(container(bad).getState().getTerminated().getReason()).isEqualTo("Error");
+    }
+
+    @Test
+    void initContainersComeFirstOneByOne() {
+        Pod pod = at(seconds(0), pod("", """
+                initContainers:
+                - {name: one, image: i}
+                - {name: sidecar, image: i, restartPolicy: Always}
+                - {name: two, image: i}
+                """));
+        assertThat(pod.getStatus().getPhase()).isEqualTo("Pending");
+        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("PodInitializing");
+        assertThat(condition(pod, "Initialized"))
+                .isEqualTo("False ContainersNotInitialized containers with incomplete status: [one sidecar two]");
+
+        pod = at(seconds(1), pod);
+        assertThat(condition(pod, "Initialized")).endsWith("[two]");
+        pod = at(seconds(2), pod);
+        assertThat(condition(pod, "Ready")).isEqualTo("True");
+    }
+
+    @Test
+    void isReadyWhenItsProbePasses() {
+        Pod pod = at(seconds(0), pod("simulated.davit.io/ready-after: 12s", """
+                containers:
+                - {name: c, image: i, readinessProbe: {initialDelaySeconds: 5, periodSeconds: 10, tcpSocket: {port: 80}}}
+                """));
+        assertThat(condition(pod, "Ready")).startsWith("False");
+        assertThat(outcome.next()).contains(START.plusSeconds(15));
+
+        assertThat(condition(at(seconds(15), pod), "Ready")).isEqualTo("True");
+    }
+
+    @Test
+    void aContainerThatFailsItsLivenessProbeIsStartedAgain() {
+        Pod pod = at(seconds(0), pod("simulated.davit.io/unhealthy-after: 12s", """
+                containers:
+                - name: c
+                  image: i
+                  livenessProbe: {periodSeconds: 5, httpGet: {port: 80}}
+                  readinessProbe: {periodSeconds: 5, failureThreshold: 1, httpGet: {port: 80}}
+                """));
+        assertThat(condition(pod, "Ready")).isEqualTo("True");
+        assertThat(outcome.next()).contains(START.plusSeconds(15));
+
+        pod = at(seconds(15), pod);
+        assertThat(condition(pod, "Ready")).isEqualTo("False ContainersNotReady containers with unready status: [c]");
+        assertThat(events)
+                .last()
+                .isEqualTo("Unhealthy: Readiness probe failed: HTTP probe failed with statuscode: 503");
+        events.clear();
+
+        pod = at(seconds(25), pod);
+        assertThat(events)
+                .startsWith(
+                        "Unhealthy: Liveness probe failed: HTTP probe failed with statuscode: 503",
+                        "Unhealthy: Liveness probe failed: HTTP probe failed with statuscode: 503",
+                        "Unhealthy: Liveness probe failed: HTTP probe failed with statuscode: 503",
+                        "Killing: Container c failed liveness probe, will be restarted");
+        assertThat(container(pod).getRestartCount()).isEqualTo(1);
+        assertThat(container(pod).getLastState().getTerminated().getExitCode()).isEqualTo(143);
+        assertThat(condition(pod, "Ready")).isEqualTo("True");
+
+        pod = at(seconds(50), pod);
+        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("CrashLoopBackOff");
+    }
+
+    @Test
+    void aSlowStartIsCutOffByTheStartupProbe() {
+        String probe =
+                "{name: c, image: i, startupProbe: {periodSeconds: 2, failureThreshold: %d, tcpSocket: {port: 80}}}";
+        Pod patient =
+                at(seconds(0), pod("simulated.davit.io/ready-after: 5s", "containers: [" + probe.formatted(4) + "]"));
+        assertThat(container(patient).getStarted()).isFalse();
+        assertThat(container(at(seconds(6), patient)).getStarted()).isTrue();
+        events.clear();
+
+        Pod pod = at(seconds(0), pod("simulated.davit.io/ready-after: 5s", """
+                restartPolicy: Never
+                containers: [%s]
+                """.formatted(probe.formatted(2))));
+        pod = at(seconds(2), pod);
+        assertThat(events)
+                .endsWith(
+                        "Unhealthy: Startup probe failed: dial tcp 198.18.0.2:80: connect: connection refused",
+                        "Killing: Container c failed startup probe");
+        assertThat(pod.getStatus().getPhase()).isEqualTo("Failed");
+    }
+
+    @Test
+    void cannotPullFromARegistryThatNeverExists() {
+        Pod pod = at(seconds(0), pod("", "containers: [{name: c, image: nowhere.invalid/app:1}]"));
+        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("ErrImagePull");
+
+        pod = at(seconds(10), pod);
+        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("ImagePullBackOff");
+        assertThat(pod.getStatus().getPhase()).isEqualTo("Pending");
+    }
+
+    @Test
+    void waitsForItsConfigMaps() {
+        Pod waiting = at(seconds(0), pod("", """
+                volumes: [{name: v, configMap: {name: files}}]
+                containers: [{name: c, image: i, envFrom: [{configMapRef: {name: variables}}]}]
+                """));
+        assertThat(container(waiting).getState().getWaiting().getReason()).isEqualTo("ContainerCreating");
+        assertThat(waiting.getStatus().getPodIP()).isNull();
+        assertThat(condition(waiting, "PodReadyToStartContainers")).isEqualTo("False");
+        assertThat(events)
+                .containsExactly(
+                        "FailedMount: MountVolume.SetUp failed for volume \"v\" : configmap \"files\" not found");
+        assertThat(outcome.next()).as("soon at first").contains(START.plusMillis(500));
+
+        configMaps.add("files");
+        waiting = at(seconds(4), waiting);
+        assertThat(container(waiting).getState().getWaiting().getReason()).isEqualTo("CreateContainerConfigError");
+        assertThat(container(waiting).getState().getWaiting().getMessage())
+                .isEqualTo("configmap \"variables\" not found");
+        assertThat(outcome.next()).as("later each time").contains(START.plusSeconds(8));
+
+        configMaps.add("variables");
+        assertThat(condition(at(seconds(8), waiting), "Ready")).isEqualTo("True");
+    }
+
+    @Test
+    void remembersItsLastEndWhileAConfigMapIsMissing() {
+        configMaps.add("variables");
+        Pod pod = at(seconds(0), pod("simulated.davit.io/exit-code: '3'", """
+                containers: [{name: c, image: i, envFrom: [{configMapRef: {name: variables}}]}]
+                """));
+        configMaps.clear();
+
+        pod = at(seconds(1), pod);
+        assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("CreateContainerConfigError");
+        assertThat(container(pod).getLastState().getTerminated().getExitCode()).isEqualTo(3);
+        assertThat(pod.getStatus().getPhase()).isEqualTo("Running");
+
+        configMaps.add("variables");
+        assertThat(container(at(seconds(2), pod)).getRestartCount()).isEqualTo(1);
+    }
+
+    @Test
+    void saysWhichAnnotationIsWrong() {
+        Pod pod = at(seconds(0), pod("simulated.davit.io/run-for: long", ""));
+
+        assertThat(container(pod).getState().getWaiting().getMessage())
+                .isEqualTo(
+                        "annotation simulated.davit.io/run-for must be a duration such as 500ms, 5s or 2m, not long");
+    }
+
+    @Test
+    void aDeletedPodIsOverWhenItsContainersHaveEnded() {
+        Pod running = at(seconds(0), pod("simulated.davit.io/stop-after: 4s", ""));
+        Pod deleted = new PodBuilder(running)
+                .editMetadata()
+                .withDeletionTimestamp(START.plusSeconds(40).toString())
+                .withDeletionGracePeriodSeconds(30L)
+                .endMetadata()
+                .build();
+
+        at(seconds(10), deleted);
+        assertThat(outcome.over()).isFalse();
+        assertThat(outcome.next()).contains(START.plusSeconds(14));
+
+        Pod over = at(seconds(14), deleted);
+        assertThat(outcome.over()).isTrue();
+        assertThat(over.getStatus().getPhase()).isEqualTo("Succeeded");
+        assertThat(events).contains("Killing: Stopping container c");
+    }
+
+    @Test
+    void aMissingSecretIsAttributedToSimulatedHooks() {
+        var unusedVolume = at(Duration.ZERO, pod("", "volumes: [{name: tls, secret: {secretName: admission}}]"));
+        var unusedVariable =
+                at(Duration.ZERO, pod("", "containers: [{name: c, image: i, envFrom: [{secretRef: {name: redis}}]}]"));
+
+        assertThat(events)
+                .filteredOn(event -> event.contains("not found. This pod is simulated"))
+                .allMatch(event -> event.contains("create it yourself"))
+                .extracting(event -> event.substring(0, event.indexOf(':')))
+                .containsExactly("FailedMount", "Failed");
+    }
+}

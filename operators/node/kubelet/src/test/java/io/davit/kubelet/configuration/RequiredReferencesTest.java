@@ -1,0 +1,71 @@
+package io.davit.kubelet.configuration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** There are a ConfigMap and a Secret {@code here}, each with a key {@code k}. */
+class RequiredReferencesTest {
+
+    private static final KubernetesSerialization YAML = new KubernetesSerialization();
+    private static final RequiredReferences NEEDS = new RequiredReferences(
+            "ns",
+            new ConfigSources() {
+                @Override
+                public Optional<Set<String>> configMap(String name) {
+                    return name.equals("here") ? Optional.of(Set.of("k")) : Optional.empty();
+                }
+
+                @Override
+                public Optional<Set<String>> secret(String name) {
+                    return configMap(name);
+                }
+            },
+            false);
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "configMap: {name: here} | ",
+                "configMap: {name: gone} | configmap \"gone\" not found",
+                "configMap: {name: gone, optional: true} | ",
+                "configMap: {name: here, items: [{key: x, path: p}]} | configmap references non-existent config key: x",
+                "secret: {secretName: gone} | secret \"gone\" not found",
+                "projected: {sources: [{configMap: {name: kube-root-ca.crt}}, {secret: {name: gone}}]} | secret \"gone\" not found",
+                "emptyDir: {} | ",
+            })
+    void volumes(String source, String lack) {
+        Pod pod = YAML.unmarshal(
+                "--- {kind: Pod, apiVersion: v1, spec: {volumes: [{name: v, %s}]}}".formatted(source), Pod.class);
+
+        assertThat(NEEDS.volumes(pod))
+                .hasSize(lack == null ? 0 : 1)
+                .allSatisfy(said -> assertThat(said).isEqualTo("MountVolume.SetUp failed for volume \"v\" : " + lack));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "envFrom: [{configMapRef: {name: here}}, {secretRef: {name: gone}}] | secret \"gone\" not found",
+                "envFrom: [{secretRef: {name: gone, optional: true}}] | ",
+                "env: [{name: A, valueFrom: {configMapKeyRef: {name: gone, key: k}}}] | configmap \"gone\" not found",
+                "env: [{name: A, valueFrom: {configMapKeyRef: {name: here, key: x}}}] | couldn't find key x in ConfigMap ns/here",
+                "env: [{name: A, valueFrom: {secretKeyRef: {name: here, key: x}}}] | couldn't find key x in Secret ns/here",
+                "env: [{name: A, value: b}, {name: B, valueFrom: {secretKeyRef: {name: here, key: k}}}] | ",
+            })
+    void variables(String source, String lack) {
+        Container container = YAML.unmarshal("--- {name: c, %s}".formatted(source), Container.class);
+
+        assertThat(NEEDS.variables(container)).isEqualTo(Optional.ofNullable(lack));
+    }
+}

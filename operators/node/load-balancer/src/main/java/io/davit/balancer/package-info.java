@@ -1,5 +1,0 @@
-/** Exposes a cluster's LoadBalancer Services, node ports and Ingresses on this machine. */
-@NullMarked
-package io.davit.balancer;
-
-import org.jspecify.annotations.NullMarked;

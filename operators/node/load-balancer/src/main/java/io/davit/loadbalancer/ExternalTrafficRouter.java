@@ -1,0 +1,93 @@
+package io.davit.loadbalancer;
+
+import io.davit.network.Connections;
+import io.davit.network.EndpointSelector;
+import io.davit.network.Step;
+import io.davit.network.Way;
+import io.davit.network.state.IpAddresses;
+import io.davit.network.state.NetworkInformers;
+import io.davit.network.state.NetworkState;
+import io.davit.operator.controller.Cluster;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Routes external connections to endpoints, as the cluster's nodes would. */
+final class ExternalTrafficRouter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ExternalTrafficRouter.class);
+    private static final String TCP = "TCP";
+
+    private final Cluster cluster;
+    private final NetworkInformers live;
+    private final PodConnector pods;
+    private final EndpointSelector endpointSelector = new EndpointSelector();
+
+    ExternalTrafficRouter(Cluster cluster, NetworkInformers live, PodConnector pods) {
+        this.cluster = cluster;
+        this.live = live;
+        this.pods = pods;
+    }
+
+    /** Handles a connection to a load balancer address. */
+    void toBalancer(SocketChannel client, InetSocketAddress address) {
+        take(
+                client,
+                from -> new Connections(live.state())
+                        .way(from, address.getHostString() + ":" + address.getPort(), "", TCP));
+    }
+
+    /** Handles a connection to a node port. All nodes share one address here, so a node with an endpoint is chosen. */
+    void toNodePort(SocketChannel client, int port) {
+        take(client, from -> {
+            NetworkState network = live.state();
+            List<String> nodes = network.nodes().stream()
+                    .flatMap(node -> IpAddresses.of(node).stream().limit(1))
+                    .toList();
+            Way last = null;
+            for (String node : nodes) {
+                last = new Connections(network).way(from, node + ":" + port, "", TCP);
+                if (last.reach() != Way.Reach.NO) {
+                    return last;
+                }
+            }
+            if (last == null) {
+                throw new IOException("the cluster has no nodes");
+            }
+            return last;
+        });
+    }
+
+    private interface Search {
+        Way from(String client) throws IOException;
+    }
+
+    private void take(SocketChannel client, Search search) {
+        try {
+            String from =
+                    ((InetSocketAddress) client.getRemoteAddress()).getAddress().getHostAddress();
+            Way way = search.from(from);
+            Optional<Way.Branch> taken = endpointSelector.next(way, cluster.now());
+            Optional<Way.Place> place = taken.flatMap(Way.Branch::reached);
+            if (place.isPresent()) {
+                pods.join(client, place.get());
+                return;
+            }
+            LOG.info(
+                    "rejected a connection from={} to={} because={}",
+                    from,
+                    way.to(),
+                    taken.flatMap(Way.Branch::end)
+                            .or(way::decisive)
+                            .map(Step::because)
+                            .orElse("the endpoint is not a pod"));
+        } catch (IOException | RuntimeException e) {
+            LOG.info("rejected a connection because={}", e.getMessage());
+        }
+        PodConnector.refuse(client);
+    }
+}

@@ -1,0 +1,225 @@
+package io.davit.loadbalancer;
+
+import io.davit.loadbalancer.http.ReverseProxy;
+import io.davit.network.ingress.IngressAnnotations;
+import io.davit.network.ingress.IngressMatcher;
+import io.davit.network.ingress.IngressRoute;
+import io.davit.network.state.NetworkInformers;
+import io.davit.operator.Events;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressClassBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the IngressClass {@code davit}, and serves its Ingresses and those without a class at one address, on ports
+ * 80 and 443.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/ingress-controllers/">Ingress controllers</a>
+ */
+public final class IngressController implements Controller {
+
+    private static final int HTTP = 80;
+    private static final int HTTPS = 443;
+    private static final Duration PAUSE = Duration.ofMinutes(1);
+
+    private static final Key CLASS = new Key(null, "davit");
+
+    private final String address;
+    private final boolean direct;
+
+    /** Creates a controller that listens on loopback and reaches pods by port forwarding. */
+    public IngressController(LoopbackRange range) {
+        this(range.ofIngresses(), false);
+    }
+
+    private IngressController(String address, boolean direct) {
+        this.address = address;
+        this.direct = direct;
+    }
+
+    /** Returns a controller that listens on the address of a real node, from which pod IPs are reachable. */
+    public static IngressController onNode(String address) {
+        return new IngressController(address, true);
+    }
+
+    @Override
+    public String name() {
+        return "ingress-controller";
+    }
+
+    @Override
+    public Reconciler start(Cluster cluster) {
+        // first, so that it sees a new IngressClass before the class's Ingresses are reconciled
+        NetworkInformers live = NetworkInformers.of(cluster);
+        Cache<Ingress> ingresses = cluster.watch(Ingress.class);
+        Cache<IngressClass> classes = cluster.watchAll(
+                IngressClass.class,
+                _ -> Stream.concat(Stream.of(CLASS), ingresses.all().stream().map(Key::of))
+                        .toList());
+        cluster.enqueue(CLASS);
+        Work work = new Work(cluster, ingresses, live);
+        cluster.onStop(work::close);
+        return key -> key.equals(CLASS) ? ensureClass(cluster, classes) : work.attend(key);
+    }
+
+    /** The class is not marked as the default, so that it neither changes Ingresses nor competes with another class. */
+    private Result ensureClass(Cluster cluster, Cache<IngressClass> classes) {
+        if (classes.get(CLASS).isEmpty()) {
+            cluster.api()
+                    .apply(
+                            new IngressClassBuilder()
+                                    .withNewMetadata()
+                                    .withName(CLASS.name())
+                                    .endMetadata()
+                                    .withNewSpec()
+                                    .withController(IngressMatcher.BUILT_IN_CONTROLLER)
+                                    .endSpec()
+                                    .build(),
+                            name());
+        }
+        return Result.done();
+    }
+
+    private final class Work {
+
+        private final Cluster cluster;
+        private final Cache<Ingress> ingresses;
+        private final NetworkInformers live;
+        private @Nullable ReverseProxy server;
+
+        Work(Cluster cluster, Cache<Ingress> ingresses, NetworkInformers live) {
+            this.cluster = cluster;
+            this.ingresses = ingresses;
+            this.live = live;
+        }
+
+        Result attend(Key key) {
+            Optional<Ingress> ingress = ingresses.get(key);
+            closeIfUnused();
+            return ingress.isEmpty() ? Result.done() : attend(ingress.get());
+        }
+
+        private Result attend(Ingress ingress) {
+            IngressMatcher matcher = IngressMatcher.builtIn(live.state());
+            warn(ingress, matcher);
+            try {
+                if (matcher.serves(ingress)) {
+                    open();
+                }
+                if (!matcher.serves(ingress) || matcher.blocked(ingress).isPresent()) {
+                    withdrawAddress(ingress);
+                } else if (!told(ingress).equals(List.of(address))) {
+                    report(ingress, List.of(address));
+                    tell(ingress, Events.Type.NORMAL, "Sync", "Scheduled for sync");
+                }
+                return Result.done();
+            } catch (PortUnavailableException e) {
+                tell(ingress, Events.Type.WARNING, "SyncLoadBalancerFailed", String.valueOf(e.getMessage()));
+                return Result.requeueAfter(PAUSE);
+            }
+        }
+
+        private void warn(Ingress ingress, IngressMatcher matcher) {
+            Optional<IngressRoute> blocked = matcher.blocked(ingress);
+            List<String> ignored = IngressAnnotations.ignored(ingress);
+            if (blocked.isPresent()) {
+                tell(
+                        ingress,
+                        Events.Type.WARNING,
+                        "UnsupportedAccessControl",
+                        blocked.get() + ": install a controller that can, and select it with spec.ingressClassName");
+            } else if (matcher.hasUnknownClass(ingress)) {
+                tell(
+                        ingress,
+                        Events.Type.WARNING,
+                        "IngressClassNotFound",
+                        "IngressClass %s does not exist: install its controller, or use the class %s"
+                                .formatted(IngressMatcher.classOf(ingress), CLASS.name()));
+            } else if (matcher.serves(ingress) && !ignored.isEmpty()) {
+                tell(
+                        ingress,
+                        Events.Type.WARNING,
+                        "AnnotationsIgnored",
+                        "Davit's Ingress controller ignores " + String.join(", ", ignored));
+            }
+        }
+
+        /** Server-side apply removes only this controller's own address, and keeps that of another. */
+        private void withdrawAddress(Ingress ingress) {
+            if (!told(ingress).isEmpty()) {
+                report(ingress, List.of());
+            }
+        }
+
+        private synchronized void open() throws PortUnavailableException {
+            if (server != null) {
+                return;
+            }
+            ReverseProxy opened = new ReverseProxy(new IngressRoutes(
+                    cluster, live, direct ? IngressRoutes.direct(live) : new PodConnector(cluster.client())::tunnel));
+            int port = HTTP;
+            try {
+                opened.listen(address, HTTP);
+                port = HTTPS;
+                opened.listenSecurely(address, HTTPS);
+                server = opened;
+            } catch (RuntimeException e) {
+                opened.close();
+                throw PortUnavailableException.of(address, port, e);
+            }
+        }
+
+        private synchronized void closeIfUnused() {
+            if (ingresses.all().stream().noneMatch(IngressMatcher.builtIn(live.state())::serves)) {
+                close();
+            }
+        }
+
+        private synchronized void close() {
+            if (server != null) {
+                server.close();
+                server = null;
+            }
+        }
+
+        private void report(Ingress ingress, List<String> addresses) {
+            Ingress status = new IngressBuilder()
+                    .withNewMetadata()
+                    .withNamespace(ingress.getMetadata().getNamespace())
+                    .withName(ingress.getMetadata().getName())
+                    .endMetadata()
+                    .withNewStatus()
+                    .withNewLoadBalancer()
+                    .withIngress(addresses.stream()
+                            .map(each -> new IngressLoadBalancerIngress(null, each, null))
+                            .toList())
+                    .endLoadBalancer()
+                    .endStatus()
+                    .build();
+            cluster.api().applyStatus(Ingress.class, status, name());
+        }
+
+        private void tell(Ingress ingress, Events.Type type, String reason, String message) {
+            cluster.events().from(name()).record(ingress, type, reason, message);
+        }
+    }
+
+    private static List<String> told(Ingress ingress) {
+        return ingress.getStatus() == null || ingress.getStatus().getLoadBalancer() == null
+                ? List.of()
+                : ingress.getStatus().getLoadBalancer().getIngress().stream()
+                        .map(IngressLoadBalancerIngress::getIp)
+                        .toList();
+    }
+}

@@ -1,0 +1,118 @@
+package io.davit.loadbalancer;
+
+import io.davit.loadbalancer.http.HttpRouter;
+import io.davit.model.name.Simulation;
+import io.davit.network.Connections;
+import io.davit.network.EndpointSelector;
+import io.davit.network.Step;
+import io.davit.network.Way;
+import io.davit.network.ingress.IngressCertificate;
+import io.davit.network.ingress.IngressMatcher;
+import io.davit.network.ingress.IngressRoute;
+import io.davit.network.ingress.Request;
+import io.davit.network.state.IpAddresses;
+import io.davit.network.state.NetworkInformers;
+import io.davit.network.state.NetworkState;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.pki.Credential;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Routes requests according to the cluster's Ingresses. */
+final class IngressRoutes implements HttpRouter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(IngressRoutes.class);
+
+    private final Cluster cluster;
+    private final NetworkInformers live;
+    private final Tunnels pods;
+    private final EndpointSelector endpointSelector = new EndpointSelector();
+
+    IngressRoutes(Cluster cluster, NetworkInformers live, Tunnels pods) {
+        this.cluster = cluster;
+        this.live = live;
+        this.pods = pods;
+    }
+
+    /** Resolves a pod's port to the address to connect to. */
+    interface Tunnels {
+        InetSocketAddress door(Way.Place place) throws IOException;
+    }
+
+    /** Returns a resolver that connects directly to the pod IP. Simulated pods may be left from an earlier start. */
+    static Tunnels direct(NetworkInformers live) {
+        return place -> live.state().pod(place.podKey()).stream()
+                .filter(pod -> pod.getStatus().getContainerStatuses().stream()
+                        .noneMatch(container -> Simulation.isSimulated(container.getContainerID())))
+                .flatMap(pod -> IpAddresses.of(pod).stream())
+                .findFirst()
+                .map(address -> new InetSocketAddress(InetAddress.ofLiteral(address), place.port()))
+                .orElseThrow(() -> new IOException("pod " + place.podKey() + " is simulated or has no address"));
+    }
+
+    @Override
+    public Destination of(String client, Request request) throws IOException {
+        NetworkState network = live.state();
+        IngressMatcher matcher = IngressMatcher.builtIn(network);
+        IngressRoute route = matcher.route(request);
+        if (!(route instanceof IngressRoute.ToService service)) {
+            return new Rejection(route instanceof IngressRoute.NoMatch ? 404 : 503, route.toString());
+        }
+        Way way = new Connections(network).way(client, request, matcher);
+        Optional<Way.Branch> taken = endpointSelector.next(way, cluster.now());
+        Optional<Way.Place> place = taken.flatMap(Way.Branch::reached);
+        if (place.isPresent()) {
+            return new Backend(pods.door(place.get()), service.path());
+        }
+        Optional<Step> end = taken.flatMap(Way.Branch::end).or(way::decisive);
+        boolean silent = end.filter(step -> step.result() == Step.Result.DROPS).isPresent();
+        return new Rejection(
+                silent ? 504 : 503,
+                end.map(Step::because).orElse("the endpoint of " + service.service() + " is not a pod"));
+    }
+
+    @Override
+    public Optional<Credential> certificate(String host) {
+        Map<Key, Optional<Secret>> read = new HashMap<>();
+        Function<Key, Optional<Secret>> secrets = key -> read.computeIfAbsent(key, this::secret);
+        IngressCertificate certificate = IngressCertificate.of(host, live.state(), secrets);
+        Key secret = certificate.secret();
+        if (secret == null || !certificate.problem().isEmpty()) {
+            LOG.info("no certificate for host={} because={}", host, certificate.problem());
+            return Optional.empty();
+        }
+        return secrets.apply(secret).map(Secret::getData).flatMap(data -> credential(secret, data));
+    }
+
+    private Optional<Secret> secret(Key key) {
+        return Optional.ofNullable(cluster.client()
+                .secrets()
+                .inNamespace(key.namespace())
+                .withName(key.name())
+                .get());
+    }
+
+    private static Optional<Credential> credential(Key secret, Map<String, String> data) {
+        try {
+            return Optional.of(Credential.fromPem(decoded(data, "tls.crt"), decoded(data, "tls.key")));
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            LOG.info("no certificate in secret={} because={}", secret, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static byte[] decoded(Map<String, String> data, String name) {
+        return Base64.getMimeDecoder().decode(data.getOrDefault(name, ""));
+    }
+}

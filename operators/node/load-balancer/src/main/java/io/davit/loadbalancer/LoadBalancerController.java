@@ -1,0 +1,205 @@
+package io.davit.loadbalancer;
+
+import io.davit.network.service.Frontend;
+import io.davit.network.state.IpAddresses;
+import io.davit.network.state.NetworkInformers;
+import io.davit.operator.Events;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Assigns loopback addresses to LoadBalancer Services, as a cloud provider assigns public ones, and serves them and
+ * node ports.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer">Services of type
+ *     LoadBalancer</a>
+ */
+public final class LoadBalancerController implements Controller {
+
+    /** The Event source and field manager, as with cloud providers. */
+    private static final String COMPONENT = "service-controller";
+
+    private static final int TRIES = 16;
+    private static final Duration PAUSE = Duration.ofMinutes(1);
+
+    private final LoopbackRange range;
+
+    public LoadBalancerController(LoopbackRange range) {
+        this.range = range;
+    }
+
+    @Override
+    public String name() {
+        return "service-lb-controller";
+    }
+
+    @Override
+    public Reconciler start(Cluster cluster) {
+        ExternalTrafficRouter router =
+                new ExternalTrafficRouter(cluster, NetworkInformers.of(cluster), new PodConnector(cluster.client()));
+        Work work = new Work(cluster, cluster.watch(Service.class), router);
+        cluster.onStop(work.nodePorts);
+        cluster.onStop(work.balancers);
+        return work::attend;
+    }
+
+    private final class Work {
+
+        private final Cluster cluster;
+        private final Cache<Service> services;
+        private final ExternalTrafficRouter router;
+        private final ServiceListeners nodePorts = new ServiceListeners();
+        private final ServiceListeners balancers = new ServiceListeners();
+
+        Work(Cluster cluster, Cache<Service> services, ExternalTrafficRouter router) {
+            this.cluster = cluster;
+            this.services = services;
+            this.router = router;
+        }
+
+        Result attend(Key key) {
+            Optional<Service> service =
+                    services.get(key).filter(each -> each.getMetadata().getDeletionTimestamp() == null);
+            boolean done = openNodePorts(key, service);
+            if (service.filter(LoadBalancerController::isBalanced).isPresent()) {
+                done &= balance(key, service.get());
+            } else if (balancers.close(key)) {
+                service.ifPresent(left -> {
+                    tell(left, Events.Type.NORMAL, "DeletingLoadBalancer", "Deleting load balancer");
+                    tell(left, Events.Type.NORMAL, "DeletedLoadBalancer", "Deleted load balancer");
+                });
+            }
+            return done ? Result.done() : Result.requeueAfter(PAUSE);
+        }
+
+        private boolean openNodePorts(Key key, Optional<Service> service) {
+            Map<InetSocketAddress, Consumer<SocketChannel>> wanted = new HashMap<>();
+            service.stream()
+                    .flatMap(LoadBalancerController::frontends)
+                    .map(Frontend::nodePort)
+                    .filter(port -> port > 0)
+                    .forEach(port -> wanted.put(
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                            client -> router.toNodePort(client, port)));
+            try {
+                nodePorts.set(key, wanted);
+                return true;
+            } catch (PortUnavailableException e) {
+                service.ifPresent(found ->
+                        tell(found, Events.Type.WARNING, "NodePortUnavailable", String.valueOf(e.getMessage())));
+                return false;
+            }
+        }
+
+        private boolean balance(Key key, Service service) {
+            try {
+                String address = open(key, service);
+                if (!List.copyOf(IpAddresses.ofBalancer(service)).equals(List.of(address))) {
+                    tell(service, Events.Type.NORMAL, "EnsuringLoadBalancer", "Ensuring load balancer");
+                    report(service, address);
+                    tell(service, Events.Type.NORMAL, "EnsuredLoadBalancer", "Ensured load balancer");
+                }
+                return true;
+            } catch (PortUnavailableException | IllegalArgumentException e) {
+                tell(
+                        service,
+                        Events.Type.WARNING,
+                        "SyncLoadBalancerFailed",
+                        "Error syncing load balancer: failed to ensure load balancer: " + e.getMessage());
+                return false;
+            }
+        }
+
+        /** Listens on an address, preferably the one that the Service already has. */
+        private synchronized String open(Key key, Service service) throws PortUnavailableException {
+            PortUnavailableException last = null;
+            for (String address : candidates(key, service)) {
+                Map<InetSocketAddress, Consumer<SocketChannel>> wanted = new HashMap<>();
+                frontends(service)
+                        .map(each -> new InetSocketAddress(address, each.port().getPort()))
+                        .forEach(at -> wanted.put(at, client -> router.toBalancer(client, at)));
+                try {
+                    balancers.set(key, wanted);
+                    return address;
+                } catch (PortUnavailableException e) {
+                    if (!e.isUsed()) {
+                        throw e;
+                    }
+                    last = e;
+                }
+            }
+            if (last != null) {
+                throw last;
+            }
+            throw new IllegalArgumentException("no free address in " + range);
+        }
+
+        private List<String> candidates(Key key, Service service) {
+            String asked = service.getSpec().getLoadBalancerIP();
+            if (asked != null && !asked.isEmpty()) {
+                if (!range.contains(asked)) {
+                    throw new IllegalArgumentException(
+                            "spec.loadBalancerIP must be in %s, not %s".formatted(range, asked));
+                }
+                return List.of(asked);
+            }
+            Set<String> taken = new HashSet<>(balancers.addressesBeside(key));
+            services.all().stream()
+                    .filter(other -> !Key.of(other).equals(key))
+                    .forEach(other -> taken.addAll(IpAddresses.ofBalancer(other)));
+            Stream<String> own = IpAddresses.ofBalancer(service).stream().filter(range::contains);
+            return Stream.concat(own, range.ofBalancers().filter(each -> !taken.contains(each)))
+                    .distinct()
+                    .limit(TRIES)
+                    .toList();
+        }
+
+        private void report(Service service, String address) {
+            Service status = new ServiceBuilder()
+                    .withNewMetadata()
+                    .withNamespace(service.getMetadata().getNamespace())
+                    .withName(service.getMetadata().getName())
+                    .endMetadata()
+                    .withNewStatus()
+                    .withNewLoadBalancer()
+                    .addNewIngress()
+                    .withIp(address)
+                    .endIngress()
+                    .endLoadBalancer()
+                    .endStatus()
+                    .build();
+            cluster.api().applyStatus(Service.class, status, COMPONENT);
+        }
+
+        private void tell(Service service, Events.Type type, String reason, String message) {
+            cluster.events().from(COMPONENT).record(service, type, reason, message);
+        }
+    }
+
+    /** Returns whether this controller handles the Service. A {@code loadBalancerClass} selects a different one. */
+    private static boolean isBalanced(Service service) {
+        return "LoadBalancer".equals(service.getSpec().getType())
+                && service.getSpec().getLoadBalancerClass() == null;
+    }
+
+    /** Returns the Service's TCP ports; other protocols cannot be forwarded to a pod. */
+    private static Stream<Frontend> frontends(Service service) {
+        return Frontend.of(service).stream().filter(each -> each.protocol().equals("TCP"));
+    }
+}

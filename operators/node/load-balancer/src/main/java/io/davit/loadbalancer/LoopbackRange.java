@@ -1,0 +1,60 @@
+package io.davit.loadbalancer;
+
+import io.davit.model.name.Cidr;
+import io.davit.model.name.Ip;
+import java.nio.ByteBuffer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The loopback addresses that a cluster may use. The first serves all Ingresses, and each of the others one load
+ * balancer.
+ */
+public record LoopbackRange(Cidr block) {
+
+    public static final String USUAL = "127.7.0.0/24";
+
+    private static final int LONGEST = 29;
+    private static final int SHORTEST = 8;
+
+    /**
+     * @throws IllegalArgumentException if the range is invalid
+     */
+    public static LoopbackRange parse(String text) {
+        @Nullable Cidr block = Cidr.strict(text);
+        if (block == null
+                || !block.isNetwork()
+                || !block.network().isLoopback()
+                || !block.isV4()
+                || block.length() < SHORTEST
+                || block.length() > LONGEST) {
+            throw new IllegalArgumentException(
+                    "must be a CIDR of at least 8 loopback addresses, such as " + USUAL + ", not " + text);
+        }
+        return new LoopbackRange(block);
+    }
+
+    String ofIngresses() {
+        return at(1);
+    }
+
+    Stream<String> ofBalancers() {
+        return IntStream.range(2, (1 << (32 - block.length())) - 1).mapToObj(this::at);
+    }
+
+    boolean contains(String address) {
+        Ip ip = Ip.lenient(address);
+        return ip != null && block.contains(ip);
+    }
+
+    private String at(int index) {
+        int address = block.network().number().intValue() + index;
+        return new Ip(ByteBuffer.allocate(4).putInt(address).array()).toString();
+    }
+
+    @Override
+    public String toString() {
+        return block.toString();
+    }
+}

@@ -1,0 +1,122 @@
+package io.davit.loadbalancer;
+
+import io.davit.network.Way.Place;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.PortForward;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Connects to pod ports as {@code kubectl port-forward} does, which works wherever the pods run. */
+final class PodConnector {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PodConnector.class);
+
+    private static final int CONNECTIONS = 1_000;
+    private static final int PATIENCE = 10_000;
+
+    /** How long a pod may keep responding after the client has finished sending. */
+    private static final Duration LAST_WORDS = Duration.ofSeconds(1);
+
+    private final KubernetesClient client;
+    private final Semaphore free = new Semaphore(CONNECTIONS);
+
+    PodConnector(KubernetesClient client) {
+        this.client = client;
+    }
+
+    /** Relays a connection to a pod's port until either side closes. */
+    void join(SocketChannel from, Place to) {
+        if (!free.tryAcquire()) {
+            LOG.warn(
+                    "Rejected a connection to pod {}: the limit of {} open connections is reached",
+                    to.podKey(),
+                    CONNECTIONS);
+            refuse(from);
+            return;
+        }
+        Client typed = new Client(from);
+        typed.forward.complete(client.pods()
+                .inNamespace(to.podKey().namespace())
+                .withName(to.podKey().name())
+                .portForward(to.port(), typed, from));
+    }
+
+    /** The client's input. At its end the port forward is closed too, because fabric8 would leave it open. */
+    private final class Client implements ReadableByteChannel {
+
+        private final SocketChannel socket;
+        private final CompletableFuture<PortForward> forward = new CompletableFuture<>();
+        private boolean closed;
+
+        Client(SocketChannel socket) {
+            this.socket = socket;
+        }
+
+        @Override
+        public int read(ByteBuffer to) throws IOException {
+            int read = socket.read(to);
+            if (read < 0) {
+                Thread.ofVirtual().name("balancer-end").start(this::end);
+            }
+            return read;
+        }
+
+        private void end() {
+            try {
+                Thread.sleep(LAST_WORDS);
+                forward.join().close();
+            } catch (InterruptedException | IOException e) {
+                LOG.debug("failed to close a connection to a pod: {}", e.toString());
+            }
+        }
+
+        @Override
+        public boolean isOpen() {
+            return socket.isOpen();
+        }
+
+        @Override
+        public synchronized void close() throws IOException {
+            if (!closed) {
+                closed = true;
+                free.release();
+            }
+            socket.close();
+        }
+    }
+
+    /** Returns a loopback address that forwards one connection to a pod's port. */
+    InetSocketAddress tunnel(Place to) throws IOException {
+        ServerSocketChannel door = ServerSocketChannel.open();
+        door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
+        door.socket().setSoTimeout(PATIENCE);
+        Thread.ofVirtual().name("balancer-door").start(() -> {
+            try (door) {
+                join(door.socket().accept().getChannel(), to);
+            } catch (IOException e) {
+                LOG.debug("no connection arrived at the tunnel to pod {}: {}", to.podKey(), e.toString());
+            }
+        });
+        return (InetSocketAddress) door.getLocalAddress();
+    }
+
+    /** Resets a connection, so that the client sees an error instead of an empty response. */
+    static void refuse(SocketChannel client) {
+        try (client) {
+            client.setOption(StandardSocketOptions.SO_LINGER, 0);
+        } catch (IOException e) {
+            LOG.trace("the client disconnected", e);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.davit.loadbalancer;
+
+import io.davit.operator.cache.Key;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The local listening sockets of Services. */
+final class ServiceListeners implements AutoCloseable {
+
+    private static final long PAUSE = Duration.ofMillis(100).toNanos();
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceListeners.class);
+
+    private final Map<Key, Map<InetSocketAddress, ServerSocketChannel>> open = new HashMap<>();
+
+    /**
+     * Opens exactly these ports for a Service, or changes nothing if one is unavailable.
+     *
+     * @param wanted the connection handler for each port
+     */
+    synchronized void set(Key service, Map<InetSocketAddress, Consumer<SocketChannel>> wanted)
+            throws PortUnavailableException {
+        Map<InetSocketAddress, ServerSocketChannel> present = open.getOrDefault(service, Map.of());
+        Map<InetSocketAddress, ServerSocketChannel> now = new HashMap<>();
+        try {
+            for (InetSocketAddress address : wanted.keySet()) {
+                ServerSocketChannel known = present.get(address);
+                now.put(address, known != null ? known : listen(address, wanted.get(address)));
+            }
+        } catch (PortUnavailableException e) {
+            now.values().stream().filter(each -> !present.containsValue(each)).forEach(ServiceListeners::close);
+            throw e;
+        }
+        present.forEach((address, socket) -> {
+            if (!now.containsKey(address)) {
+                close(socket);
+            }
+        });
+        if (now.isEmpty()) {
+            open.remove(service);
+        } else {
+            open.put(service, now);
+        }
+    }
+
+    /** Closes the ports of a Service and returns whether it had any. */
+    synchronized boolean close(Key service) {
+        Map<InetSocketAddress, ServerSocketChannel> closed = open.remove(service);
+        if (closed != null) {
+            closed.values().forEach(ServiceListeners::close);
+        }
+        return closed != null;
+    }
+
+    /** Returns the addresses that other Services use. */
+    synchronized Set<String> addressesBeside(Key service) {
+        return open.entrySet().stream()
+                .filter(each -> !each.getKey().equals(service))
+                .flatMap(each -> each.getValue().keySet().stream())
+                .map(InetSocketAddress::getHostString)
+                .collect(Collectors.toSet());
+    }
+
+    private static ServerSocketChannel listen(InetSocketAddress address, Consumer<SocketChannel> to)
+            throws PortUnavailableException {
+        ServerSocketChannel socket = null;
+        try {
+            socket = ServerSocketChannel.open();
+            socket.bind(address);
+        } catch (IOException e) {
+            if (socket != null) {
+                close(socket);
+            }
+            throw PortUnavailableException.of(address.getHostString(), address.getPort(), e);
+        }
+        ServerSocketChannel listening = socket;
+        Thread.ofVirtual().name("balancer " + address).start(() -> accept(listening, to));
+        return listening;
+    }
+
+    private static void accept(ServerSocketChannel listening, Consumer<SocketChannel> to) {
+        while (listening.isOpen()) {
+            try {
+                SocketChannel client = listening.accept();
+                Thread.ofVirtual().name("balancer-client").start(() -> to.accept(client));
+            } catch (IOException e) {
+                if (listening.isOpen()) {
+                    LOG.debug("failed to accept a connection: {}", e.toString());
+                    LockSupport.parkNanos(PAUSE); // file descriptors may be exhausted
+                }
+            }
+        }
+    }
+
+    private static void close(ServerSocketChannel socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            LOG.debug("failed to close a port: {}", e.toString());
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        List.copyOf(open.keySet()).forEach(this::close);
+    }
+}
