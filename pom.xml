@@ -1,10 +1,11 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.davit</groupId>
   <artifactId>davit</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <!-- Set in .mvn/maven.config. -->
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Davit</name>
   <description>The Kubernetes API in your JVM: a Spring Boot operator framework and CRD host.</description>
@@ -16,7 +17,7 @@
   </licenses>
   <!-- The project URL. Release builds set it with -Ddavit.url. -->
   <url>${davit.url}</url>
-  <scm>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
     <url>${davit.url}</url>
     <connection>scm:git:${davit.url}</connection>
   </scm>
@@ -87,6 +88,8 @@
 
   <properties>
     <davit.url></davit.url>
+    <!-- As late as possible, because verify does not need it. A release signs the result earlier. -->
+    <flatten.phase>install</flatten.phase>
     <maven.deploy.skip>false</maven.deploy.skip>
     <!-- The oldest Java that operator projects can use. Modules that they do not depend on set 25. -->
     <java.version>21</java.version>
@@ -317,6 +320,74 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>license</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}</directory>
+                  <includes>
+                    <include>LICENSE</include>
+                    <include>NOTICE</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Resolves the version and the project URL in installed and published POMs. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <executions>
+          <execution>
+            <phase>${flatten.phase}</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <pomElements>
+                <url>resolve</url>
+                <scm>resolve</scm>
+              </pomElements>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The default execution would run before flatten. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <version>3.1.4</version>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>after-flatten</id>
+            <goals>
+              <goal>install</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
@@ -356,6 +427,9 @@
     <!-- With deploy: signed artifacts with sources and Javadoc, as a repository in target/repository. -->
     <profile>
       <id>release</id>
+      <properties>
+        <flatten.phase>prepare-package</flatten.phase>
+      </properties>
       <distributionManagement>
         <repository>
           <id>release</id>
@@ -370,7 +444,7 @@
             <version>3.6.2</version>
             <executions>
               <execution>
-                <id>has-a-home</id>
+                <id>require-url</id>
                 <goals>
                   <goal>enforce</goal>
                 </goals>
@@ -379,33 +453,61 @@
                     <requireProperty>
                       <property>davit.url</property>
                       <regex>https://.+</regex>
-                      <regexMessage>A release names where its sources are: -Ddavit.url=https://…</regexMessage>
+                      <regexMessage>A release needs the URL of its source repository: -Ddavit.url=https://…</regexMessage>
                     </requireProperty>
                   </rules>
                 </configuration>
               </execution>
             </executions>
           </plugin>
-          <!-- Resolves the project URL in the published POM. -->
+          <!-- LICENSE and NOTICE for the source and test jars. -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
-            <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.7.3</version>
-            <inherited>false</inherited>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.1</version>
             <executions>
               <execution>
-                <phase>process-resources</phase>
+                <id>license</id>
                 <goals>
-                  <goal>flatten</goal>
+                  <goal>add-resource</goal>
+                  <goal>add-test-resource</goal>
                 </goals>
                 <configuration>
-                  <flattenMode>resolveCiFriendliesOnly</flattenMode>
-                  <updatePomFile>true</updatePomFile>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
-                  <pomElements>
-                    <url>resolve</url>
-                    <scm>resolve</scm>
-                  </pomElements>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}</directory>
+                      <targetPath>META-INF</targetPath>
+                      <includes>
+                        <include>LICENSE</include>
+                        <include>NOTICE</include>
+                      </includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc-license</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/reports/apidocs/META-INF</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}</directory>
+                      <includes>
+                        <include>LICENSE</include>
+                        <include>NOTICE</include>
+                      </includes>
+                    </resource>
+                  </resources>
                 </configuration>
               </execution>
             </executions>

@@ -4,7 +4,8 @@
 
   <groupId>io.davit</groupId>
   <artifactId>davit-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <!-- Set in .mvn/maven.config. -->
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Davit BOM</name>
   <description>Dependency versions for Davit's modules and their runtime libraries.</description>
@@ -33,6 +34,8 @@
 
   <properties>
     <davit.url></davit.url>
+    <!-- As late as possible, because verify does not need it. A release signs the result earlier. -->
+    <flatten.phase>install</flatten.phase>
     <fabric8.version>7.9.0</fabric8.version>
     <josdk.version>5.5.0</josdk.version>
     <rocksdb.version>11.14.0</rocksdb.version>
@@ -606,6 +609,47 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.11.0</version>
       </plugin>
+      <!-- Resolves the version and the project URL in installed and published POMs. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <executions>
+          <execution>
+            <phase>${flatten.phase}</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <pomElements>
+                <url>resolve</url>
+                <scm>resolve</scm>
+              </pomElements>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The default execution would run before flatten. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <version>3.1.4</version>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>after-flatten</id>
+            <goals>
+              <goal>install</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -613,6 +657,9 @@
     <!-- As in the root POM, which imports this one and so cannot be its parent. -->
     <profile>
       <id>release</id>
+      <properties>
+        <flatten.phase>prepare-package</flatten.phase>
+      </properties>
       <distributionManagement>
         <repository>
           <id>release</id>
@@ -627,7 +674,7 @@
             <version>3.6.2</version>
             <executions>
               <execution>
-                <id>has-a-home</id>
+                <id>require-url</id>
                 <goals>
                   <goal>enforce</goal>
                 </goals>
@@ -636,33 +683,9 @@
                     <requireProperty>
                       <property>davit.url</property>
                       <regex>https://.+</regex>
-                      <regexMessage>A release names where its sources are: -Ddavit.url=https://…</regexMessage>
+                      <regexMessage>A release needs the URL of its source repository: -Ddavit.url=https://…</regexMessage>
                     </requireProperty>
                   </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <!-- Resolves the project URL in the published POM. -->
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.7.3</version>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <phase>process-resources</phase>
-                <goals>
-                  <goal>flatten</goal>
-                </goals>
-                <configuration>
-                  <flattenMode>resolveCiFriendliesOnly</flattenMode>
-                  <updatePomFile>true</updatePomFile>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
-                  <pomElements>
-                    <url>resolve</url>
-                    <scm>resolve</scm>
-                  </pomElements>
                 </configuration>
               </execution>
             </executions>

@@ -15,7 +15,6 @@
 
   <properties>
     <java.version>21</java.version>
-    <davit.version>0.1.0-SNAPSHOT</davit.version>
   </properties>
 
   <dependencies>

@@ -43,7 +43,7 @@ final class BuiltPackages {
         String name = artifact.group(1);
         Path directory = Files.createDirectories(
                 repository.resolve("io/davit").resolve(name).resolve(VERSION));
-        Files.writeString(directory.resolve(name + "-" + VERSION + ".pom"), renamed(text));
+        Files.writeString(directory.resolve(name + "-" + VERSION + ".pom"), text.replace("${revision}", VERSION));
         Path built = pom.resolveSibling("target/" + name + "-" + version + ".jar");
         if (Files.exists(built)) {
             Path jar = Files.copy(built, directory.resolve(name + "-" + VERSION + ".jar"));

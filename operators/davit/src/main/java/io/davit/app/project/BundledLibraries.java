@@ -100,7 +100,8 @@ final class BundledLibraries {
     private void write(Path repository, String artifact, byte[] pom, byte @Nullable [] jar) throws IOException {
         Path directory = Files.createDirectories(repository.resolve("io/davit/" + artifact + "/" + version));
         String name = artifact + "-" + version.replace(SNAPSHOT, "-" + timestamp + "-1");
-        write(directory.resolve(name + ".pom"), pom);
+        String resolved = new String(pom, UTF_8).replace("${revision}", version);
+        write(directory.resolve(name + ".pom"), resolved.getBytes(UTF_8));
         if (jar != null) {
             write(directory.resolve(name + ".jar"), jar);
         }
