@@ -5,7 +5,6 @@ import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -30,7 +29,7 @@ public final class Keyring {
     private final AccountKeys accountKeys;
     private final FrontProxy frontProxy;
     private final Function<HostNames, Held> again;
-    private final BooleanSupplier changed;
+    private final @Nullable KeyringFiles files;
     private final List<Runnable> told = new CopyOnWriteArrayList<>();
     private volatile Held held;
     private HostNames addedHosts = HostNames.of(List.of());
@@ -48,7 +47,7 @@ public final class Keyring {
     }
 
     private Keyring(Clock clock, Held given) {
-        this(clock, AccountKeys.inMemory(), frontProxyInMemory(clock), given, added -> given, () -> false);
+        this(clock, AccountKeys.inMemory(), frontProxyInMemory(clock), given, added -> given, null);
     }
 
     private Keyring(
@@ -57,13 +56,13 @@ public final class Keyring {
             FrontProxy frontProxy,
             Held held,
             Function<HostNames, Held> again,
-            BooleanSupplier changed) {
+            @Nullable KeyringFiles files) {
         this.clock = clock;
         this.accountKeys = accountKeys;
         this.frontProxy = frontProxy;
         this.held = held;
         this.again = again;
-        this.changed = changed;
+        this.files = files;
     }
 
     /**
@@ -93,7 +92,7 @@ public final class Keyring {
                 new FrontProxy(files::frontProxy, clock),
                 files.open(hosts),
                 added -> files.open(hosts.and(added)),
-                files::changed);
+                files);
     }
 
     /** Creates a keyring that is not persisted. */
@@ -105,7 +104,7 @@ public final class Keyring {
                 frontProxyInMemory(clock),
                 kept.issue(hosts),
                 added -> kept.issue(hosts.and(added)),
-                () -> false);
+                null);
     }
 
     private static FrontProxy frontProxyInMemory(Clock clock) {
@@ -166,7 +165,7 @@ public final class Keyring {
      * @throws PkiException if files cannot be read or written, in which case nothing has changed
      */
     public synchronized boolean renew() {
-        if (!held.isDue(clock) && !changed.getAsBoolean()) {
+        if (!held.isDue(clock) && (files == null || !files.changed())) {
             return false;
         }
         reissue();
@@ -177,7 +176,9 @@ public final class Keyring {
     public synchronized void addHosts(HostNames hosts) {
         addedHosts = addedHosts.and(hosts);
         if (!HostNames.of(serving().certificate()).covers(hosts)) {
-            administrator(); // another thread may still be writing its files
+            if (files != null) {
+                administrator(); // another thread may still be writing its files
+            }
             reissue();
         }
     }
