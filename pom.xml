@@ -79,6 +79,7 @@
     <module>operators/backup</module>
     <module>operators/etcd-snapshot</module>
     <module>admission-webhooks</module>
+    <module>operators/admin</module>
     <module>operators/davit</module>
     <module>src-docs</module>
     <module>src-docs/samples</module>

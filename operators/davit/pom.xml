@@ -111,6 +111,11 @@
       <artifactId>davit-operator-bench</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-admin</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>

@@ -91,6 +91,8 @@ class HouseTest {
     static final ArchRule theHalvesMeetOnlyOverHttp = noClasses()
             .that()
             .resideOutsideOfPackages(outsideOf(Room.TEST, Room.DEVELOPMENT, Room.APPLICATION, Room.KINDS_GENERATOR))
+            .and()
+            .resideOutsideOfPackage("io.davit.admin.client..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.fabric8..", "io.javaoperatorsdk..", "io.kubernetes..")

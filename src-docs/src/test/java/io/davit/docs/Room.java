@@ -56,8 +56,10 @@ enum Room {
     OPERATOR_BENCH("io.davit.bench.operator", BENCH, OPERATOR, ADMISSION_WEBHOOKS, SCHEDULER, CONTROLLERS, HPA),
     TEST_CONTROLLERS("io.davit.test.controllers", TEST, CONTROLLERS, SCHEDULER, KUBELET, HPA),
     DEVELOPMENT("io.davit.development", CONSOLE, GENERATOR, CONTROLLERS, SCHEDULER, KUBELET),
+    ADMIN("io.davit.admin", BACKUP, ADMISSION_WEBHOOKS, STORAGE_EMBEDDED, STORAGE_ETCD, ETCD_FILE),
     APPLICATION(
             "io.davit.app",
+            ADMIN,
             APISERVER,
             CONSOLE,
             STORAGE_EMBEDDED,

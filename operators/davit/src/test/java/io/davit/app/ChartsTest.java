@@ -3,9 +3,9 @@ package io.davit.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.apiserver.DavitServerOptions;
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
 import io.davit.app.server.RunningServer;
 import io.davit.app.server.ServerAddresses;
 import io.davit.app.up.KubeconfigSecret;

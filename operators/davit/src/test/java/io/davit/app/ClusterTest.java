@@ -2,8 +2,8 @@ package io.davit.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.await.Await;
 import io.davit.model.json.Json;
 import io.davit.storage.etcd.NeedsEtcd;

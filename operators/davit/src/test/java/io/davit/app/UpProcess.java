@@ -1,6 +1,6 @@
 package io.davit.app;
 
-import io.davit.app.cluster.JoinCredentials;
+import io.davit.admin.membership.JoinCredentials;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,10 @@
 package io.davit.app.audit;
 
+import io.davit.admin.audit.ProductionAudit;
+import io.davit.admin.client.RawApiClient;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.client.RawApiClient;
 import io.davit.app.policy.PolicyCommand;
 import java.io.PrintWriter;
 import java.time.Instant;

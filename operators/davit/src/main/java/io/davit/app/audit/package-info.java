@@ -1,4 +1,4 @@
-/** Checks a cluster against the production checklist. */
+/** {@code davit audit}: checks a cluster against the production checklist. */
 @NullMarked
 package io.davit.app.audit;
 

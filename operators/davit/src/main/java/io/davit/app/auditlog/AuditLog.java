@@ -1,6 +1,6 @@
 package io.davit.app.auditlog;
 
-import io.davit.app.client.ClientException;
+import io.davit.admin.client.ClientException;
 import io.davit.model.json.Json;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;

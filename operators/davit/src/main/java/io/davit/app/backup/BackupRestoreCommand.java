@@ -1,10 +1,10 @@
 package io.davit.app.backup;
 
+import io.davit.admin.client.ClientConfig;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.OperatorClient;
 import io.davit.app.cli.ProgressBar;
-import io.davit.app.client.ClientConfig;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.inspection.RunExporter;
 import io.davit.backup.progress.TransferMeter;

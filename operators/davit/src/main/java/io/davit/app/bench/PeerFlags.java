@@ -1,7 +1,7 @@
 package io.davit.app.bench;
 
+import io.davit.admin.client.ClientConfig;
 import io.davit.app.cli.CommandException;
-import io.davit.app.client.ClientConfig;
 import io.davit.bench.BenchOptions;
 import io.davit.bench.ClientCredentials;
 import io.davit.pki.Credential;

@@ -1,9 +1,11 @@
 package io.davit.app.cli;
 
+import io.davit.admin.client.ClientException;
+import io.davit.admin.membership.ClusterException;
+import io.davit.admin.snapshot.SnapshotException;
 import io.davit.admission.manifest.UnreadableManifestException;
 import io.davit.apiserver.audit.AuditException;
 import io.davit.apiserver.files.UnusableFileException;
-import io.davit.app.client.ClientException;
 import io.davit.bench.BenchException;
 import io.davit.cri.linux.NodeException;
 import io.davit.etcd.member.EtcdException;
@@ -54,6 +56,8 @@ public class CommandException extends RuntimeException {
                 || thrown instanceof UnusableFileException
                 || thrown instanceof BenchException
                 || thrown instanceof ClientException
+                || thrown instanceof ClusterException
+                || thrown instanceof SnapshotException
                 || thrown instanceof NodeException
                 || thrown instanceof DamagedException
                 || thrown instanceof UnknownPluginException

@@ -1,7 +1,7 @@
 package io.davit.app.cli;
 
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.Kubeconfigs;
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.Kubeconfigs;
 import java.io.File;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.davit.app.cli;
 
-import io.davit.app.client.ClientConfig;
+import io.davit.admin.client.ClientConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

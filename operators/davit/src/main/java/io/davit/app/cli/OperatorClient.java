@@ -1,6 +1,6 @@
 package io.davit.app.cli;
 
-import io.davit.app.client.ClientConfig;
+import io.davit.admin.client.ClientConfig;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;

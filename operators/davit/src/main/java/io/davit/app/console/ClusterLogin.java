@@ -1,9 +1,9 @@
 package io.davit.app.console;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.ClientException;
+import io.davit.admin.client.RawApiClient;
 import io.davit.apiserver.request.Query;
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.ClientException;
-import io.davit.app.client.RawApiClient;
 import io.davit.console.IdentityProvider;
 import io.davit.console.oidc.OidcSettings;
 import io.davit.model.error.ApiException;

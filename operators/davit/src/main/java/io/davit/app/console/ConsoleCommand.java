@@ -1,10 +1,10 @@
 package io.davit.app.console;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
 import io.davit.console.Console;
 import io.davit.console.IdentityProvider;
 import io.davit.console.LocalConsole;

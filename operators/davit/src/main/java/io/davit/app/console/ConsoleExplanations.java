@@ -1,5 +1,7 @@
 package io.davit.app.console;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
@@ -11,8 +13,6 @@ import io.davit.apiserver.request.Query;
 import io.davit.apiserver.status.Statuses;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.OperatorClient;
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
 import io.davit.app.explain.SchedulerFile;
 import io.davit.app.policy.PolicyScanCommand;
 import io.davit.app.policy.PolicySelection;

@@ -1,6 +1,6 @@
 package io.davit.app.console;
 
-import io.davit.app.client.ClientConfig;
+import io.davit.admin.client.ClientConfig;
 import io.davit.console.Upstream;
 import io.davit.operator.runtime.connection.ServerName;
 import java.net.URI;

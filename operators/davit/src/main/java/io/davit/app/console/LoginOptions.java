@@ -1,10 +1,10 @@
 package io.davit.app.console;
 
+import io.davit.admin.client.ClientConfig;
 import io.davit.apiserver.configuration.ConfigurationException;
 import io.davit.apiserver.files.TextFiles;
 import io.davit.apiserver.jwt.TrustedIssuer;
 import io.davit.app.cli.CommandException;
-import io.davit.app.client.ClientConfig;
 import io.davit.console.IdentityProvider;
 import io.davit.console.oidc.OidcProvider;
 import io.davit.console.oidc.OidcSettings;

@@ -1,10 +1,10 @@
 package io.davit.app.credentials;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
 import io.davit.app.cli.Logging;
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
 import io.davit.pki.CertificateDirectory;
 import io.davit.pki.Credential;
 import io.davit.pki.Keyring;

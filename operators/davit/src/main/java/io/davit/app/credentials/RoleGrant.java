@@ -1,7 +1,7 @@
 package io.davit.app.credentials;
 
+import io.davit.admin.client.RawApiClient;
 import io.davit.app.cli.CommandException;
-import io.davit.app.client.RawApiClient;
 import io.davit.model.json.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.davit.app.envtest;
 
+import io.davit.admin.membership.Executables;
 import io.davit.apiserver.discovery.ServerVersion;
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
-import io.davit.app.cluster.Executables;
 import io.davit.app.jvm.JvmCommandLine;
 import io.davit.app.jvm.WarmStart;
 import java.io.IOException;

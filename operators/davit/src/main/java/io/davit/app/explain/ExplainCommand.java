@@ -1,11 +1,11 @@
 package io.davit.app.explain;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.NamespaceOption;
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
 import io.davit.controllers.diagnosis.Diagnosis;
 import io.davit.network.Connections;
 import io.davit.network.Way;

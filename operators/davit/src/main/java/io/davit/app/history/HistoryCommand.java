@@ -1,8 +1,10 @@
 package io.davit.app.history;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.history.ObjectHistory;
+import io.davit.admin.history.OutputFormat;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.client.ClientConfig;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-/** Reads an object's change history from an API server that can serve past revisions. */
+/** {@code davit history}: shows how an object has changed. */
 @NullMarked
 package io.davit.app.history;
 

@@ -1,12 +1,12 @@
 package io.davit.app.hpa;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.NamespaceOption;
 import io.davit.app.cli.OperatorClient;
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
 import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.explanation.AutoscalerDryRun;

@@ -1,5 +1,7 @@
 package io.davit.app.hpa;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.app.cli.CommandException;
@@ -7,8 +9,6 @@ import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.NamespaceOption;
 import io.davit.app.cli.Yaml;
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
 import io.davit.hpa.keda.Conversion;
 import io.davit.hpa.keda.KedaObjects;
 import java.io.IOException;

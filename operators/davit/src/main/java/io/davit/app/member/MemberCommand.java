@@ -1,9 +1,9 @@
 package io.davit.app.member;
 
+import io.davit.admin.membership.MemberDirectory;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.TextTable;
-import io.davit.app.cluster.MemberDirectory;
 import io.davit.app.up.flags.ClusterFlags;
 import io.davit.storage.etcd.membership.Belonging;
 import io.davit.storage.etcd.membership.Membership;

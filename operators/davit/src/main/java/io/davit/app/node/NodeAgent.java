@@ -2,7 +2,7 @@ package io.davit.app.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.davit.app.client.ClientException;
+import io.davit.admin.client.ClientException;
 import io.davit.controllers.ControlPlane;
 import io.davit.cri.ContainerNode;
 import io.davit.cri.linux.NodeException;

@@ -1,11 +1,11 @@
 package io.davit.app.node;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DurationFlag;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
 import io.davit.app.kubeadm.KubeadmManifests;
 import io.davit.app.network.ClusterRanges;
 import io.davit.app.network.HostNetwork;

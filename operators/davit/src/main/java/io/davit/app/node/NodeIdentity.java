@@ -2,8 +2,8 @@ package io.davit.app.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.cri.linux.NodeException;
 import io.davit.kubelet.NodeAccounts;
 import io.davit.pki.Credential;

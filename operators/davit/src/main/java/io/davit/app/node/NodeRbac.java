@@ -1,6 +1,6 @@
 package io.davit.app.node;
 
-import io.davit.app.client.RawApiClient;
+import io.davit.admin.client.RawApiClient;
 import io.davit.app.server.BundledManifests;
 import io.davit.cri.linux.NodeException;
 import io.davit.kubelet.NodeAccounts;

@@ -1,6 +1,6 @@
 package io.davit.app.policy;
 
-import io.davit.app.history.ChangeLines;
+import io.davit.admin.history.ChangeLines;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;

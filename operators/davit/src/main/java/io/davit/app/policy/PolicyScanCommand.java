@@ -1,5 +1,6 @@
 package io.davit.app.policy;
 
+import io.davit.admin.client.RawApiClient;
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.scan.ClusterScan;
@@ -9,7 +10,6 @@ import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.Yaml;
-import io.davit.app.client.RawApiClient;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;

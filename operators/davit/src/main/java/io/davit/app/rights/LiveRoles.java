@@ -1,7 +1,7 @@
 package io.davit.app.rights;
 
-import io.davit.app.client.ClientException;
-import io.davit.app.client.RawApiClient;
+import io.davit.admin.client.ClientException;
+import io.davit.admin.client.RawApiClient;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

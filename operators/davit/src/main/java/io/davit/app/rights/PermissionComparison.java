@@ -1,8 +1,8 @@
 package io.davit.app.rights;
 
+import io.davit.admin.client.ClientException;
+import io.davit.admin.client.RawApiClient;
 import io.davit.app.auditlog.AuditLog;
-import io.davit.app.client.ClientException;
-import io.davit.app.client.RawApiClient;
 import io.davit.model.json.Json;
 import io.davit.rbac.usage.HeldRule;
 import java.nio.file.Files;

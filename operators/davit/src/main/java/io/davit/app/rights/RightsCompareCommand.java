@@ -1,8 +1,8 @@
 package io.davit.app.rights;
 
+import io.davit.admin.client.RawApiClient;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.client.RawApiClient;
 import io.davit.app.rights.PermissionComparison.Form;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.davit.app.rights;
 
+import io.davit.admin.client.ClientException;
 import io.davit.apiserver.files.TextFiles;
-import io.davit.app.client.ClientException;
 import io.davit.model.json.Json;
 import io.davit.model.text.YamlTabs;
 import io.davit.rbac.Rule;

@@ -1,6 +1,6 @@
 package io.davit.app.rights;
 
-import io.davit.app.client.ClientException;
+import io.davit.admin.client.ClientException;
 import io.davit.rbac.Subject;
 import java.util.Set;
 

@@ -1,12 +1,12 @@
 package io.davit.app.server;
 
+import io.davit.admin.membership.ClusterMember;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.discovery.HealthCheck;
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.app.cli.CommandException;
-import io.davit.app.cluster.ClusterMember;
 import io.davit.controllers.certificates.CsrSigningController;
 import io.davit.locations.location.DefaultLocation;
 import io.davit.operator.controller.Controller;

@@ -1,6 +1,6 @@
 package io.davit.app.server;
 
-import io.davit.app.cluster.MemberSettings;
+import io.davit.admin.membership.MemberSettings;
 import io.davit.storage.etcd.EtcdOptions;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.davit.app.snapshot;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
 import io.davit.storage.Archive;
 import io.davit.storage.embedded.EmbeddedStore;
 import io.davit.storage.etcd.EtcdStore;

@@ -1,7 +1,10 @@
 package io.davit.app.snapshot;
 
+import io.davit.admin.history.ChangeLines;
+import io.davit.admin.snapshot.Snapshot;
+import io.davit.admin.snapshot.SnapshotDifferences;
+import io.davit.admin.snapshot.StoredObjects;
 import io.davit.app.cli.Logging;
-import io.davit.app.history.ChangeLines;
 import io.davit.model.GroupResource;
 import java.io.PrintWriter;
 import java.nio.file.Path;

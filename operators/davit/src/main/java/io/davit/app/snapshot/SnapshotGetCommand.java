@@ -1,5 +1,9 @@
 package io.davit.app.snapshot;
 
+import io.davit.admin.snapshot.ExportedObject;
+import io.davit.admin.snapshot.ObjectName;
+import io.davit.admin.snapshot.Snapshot;
+import io.davit.admin.snapshot.StoredObjects;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.Yaml;
 import java.io.PrintWriter;

@@ -1,8 +1,12 @@
 package io.davit.app.snapshot;
 
+import io.davit.admin.history.ChangeLines;
+import io.davit.admin.snapshot.ObjectName;
+import io.davit.admin.snapshot.Snapshot;
+import io.davit.admin.snapshot.StoredObjects;
+import io.davit.admin.snapshot.StoredValue;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.TextTable;
-import io.davit.app.history.ChangeLines;
 import io.davit.model.GroupResource;
 import java.io.PrintWriter;
 import java.nio.file.Path;

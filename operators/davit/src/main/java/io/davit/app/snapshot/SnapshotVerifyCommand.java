@@ -1,5 +1,6 @@
 package io.davit.app.snapshot;
 
+import io.davit.admin.snapshot.Snapshot;
 import io.davit.app.cli.Logging;
 import java.io.PrintWriter;
 import java.nio.file.Path;

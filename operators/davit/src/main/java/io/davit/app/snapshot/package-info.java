@@ -1,4 +1,4 @@
-/** Inspects Davit and etcd snapshots offline. */
+/** {@code davit snapshot}: saves, restores and inspects snapshots. */
 @NullMarked
 package io.davit.app.snapshot;
 

@@ -1,8 +1,8 @@
 package io.davit.app.up;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.app.cli.CommandException;
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
 import io.davit.model.json.Json;

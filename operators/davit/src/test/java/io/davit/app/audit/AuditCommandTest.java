@@ -2,9 +2,10 @@ package io.davit.app.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.admin.audit.ProductionAudit;
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.RawApiClient;
 import io.davit.app.Davit;
-import io.davit.app.client.ClientConfig;
-import io.davit.app.client.RawApiClient;
 import io.davit.app.server.RunningServer;
 import io.davit.app.server.RunningServerTest;
 import io.davit.kinds.codec.YamlBody;

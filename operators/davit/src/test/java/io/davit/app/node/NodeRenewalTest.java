@@ -2,8 +2,8 @@ package io.davit.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.admin.client.ClientConfig;
 import io.davit.apiserver.DavitServerOptions;
-import io.davit.app.client.ClientConfig;
 import io.davit.app.server.RunningServer;
 import io.davit.app.server.ServerAddresses;
 import io.davit.controllers.ControlPlane;

@@ -1,5 +1,6 @@
 package io.davit.app.up.flags;
 
+import io.davit.admin.client.Kubeconfigs;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.admission.AdmissionConfiguration;
 import io.davit.apiserver.admission.AdmissionFiles;
@@ -9,7 +10,6 @@ import io.davit.apiserver.files.TextFiles;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.apiserver.webhook.WebhookUsers;
 import io.davit.app.cli.CommandException;
-import io.davit.app.client.Kubeconfigs;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.davit.app.up.flags;
 
+import io.davit.admin.membership.Executables;
+import io.davit.admin.membership.JoinCredentials;
+import io.davit.admin.membership.MemberDirectory;
+import io.davit.admin.membership.MemberSettings;
 import io.davit.app.cli.CommandException;
-import io.davit.app.cluster.Executables;
-import io.davit.app.cluster.JoinCredentials;
-import io.davit.app.cluster.MemberDirectory;
-import io.davit.app.cluster.MemberSettings;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
 import io.davit.app.server.RunningServer;

@@ -1,17 +1,17 @@
 package io.davit.app.up.flags;
 
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.history.Timeline;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.jwt.TrustedIssuer;
 import io.davit.apiserver.request.Query;
 import io.davit.apiserver.security.Frontend.Visitor;
 import io.davit.app.cli.CommandException;
-import io.davit.app.client.ClientConfig;
 import io.davit.app.console.ConsoleExplanations;
 import io.davit.app.console.UserNamespaces;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
-import io.davit.app.history.Timeline;
 import io.davit.console.Console;
 import io.davit.console.oidc.OidcProvider;
 import io.davit.console.oidc.OidcSettings;

@@ -1,7 +1,7 @@
 package io.davit.app.up.flags;
 
+import io.davit.admin.client.ClientConfig;
 import io.davit.apiserver.DavitServerOptions;
-import io.davit.app.client.ClientConfig;
 import io.davit.app.kubeadm.AddonController;
 import io.davit.app.kubeadm.KubeadmManifests;
 import io.davit.app.network.ClusterRanges;

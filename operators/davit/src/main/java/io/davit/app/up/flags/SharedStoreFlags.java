@@ -1,7 +1,7 @@
 package io.davit.app.up.flags;
 
+import io.davit.admin.membership.MemberSettings;
 import io.davit.app.cli.CommandException;
-import io.davit.app.cluster.MemberSettings;
 import io.davit.app.server.ServerAddresses;
 import io.davit.app.server.SharedStoreSettings;
 import io.davit.operator.runtime.lead.LeaseTimes;

@@ -1,8 +1,8 @@
 package io.davit.app.up.flags;
 
+import io.davit.admin.client.ClientConfig;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.app.cli.CommandException;
-import io.davit.app.client.ClientConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

@@ -3,7 +3,7 @@ package io.davit.app.up.flags;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.app.client.ClientConfig;
+import io.davit.admin.client.ClientConfig;
 import io.davit.app.explain.SchedulerFile;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;

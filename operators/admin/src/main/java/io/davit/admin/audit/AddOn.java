@@ -1,0 +1,50 @@
+package io.davit.admin.audit;
+
+import java.util.Optional;
+import java.util.Set;
+
+/** A cluster add-on that a check looks for, detected by its image names. */
+enum AddOn {
+    MONITORING("prometheus vmagent victoria-metrics alloy grafana-agent datadog-agent cluster-agent cloudwatch-agent"
+            + " newrelic-infrastructure nri-kubernetes dynatrace-operator elastic-agent metricbeat"
+            + " opentelemetry-collector opentelemetry-collector-contrib opentelemetry-collector-k8s"),
+    LOG_COLLECTOR("fluent-bit fluentd fluentd-kubernetes-daemonset aws-for-fluent-bit vector promtail alloy filebeat"
+            + " elastic-agent datadog-agent opentelemetry-collector-contrib opentelemetry-collector-k8s"),
+    TRACING("jaeger jaeger-collector jaeger-operator tempo zipkin zipkin-slim"),
+    IMAGE_SCANNER("trivy-operator kubevuln clair neuvector-scanner"),
+    GITOPS("argocd kustomize-controller fleet-agent"),
+    NODE_AUTOSCALER("cluster-autoscaler karpenter"),
+    CNI("cilium calico-node flannel antrea-agent-ubuntu kube-router amazon-k8s-cni kube-ovn weave-kube kindnetd"),
+    EXTERNAL_DNS("external-dns"),
+    SERVICE_MESH("istiod pilot linkerd-destination kuma-cp consul-k8s-control-plane"),
+    CLUSTER_API("cluster-api-controller");
+
+    private final String names;
+
+    AddOn(String names) {
+        this.names = names;
+    }
+
+    /**
+     * Finds a workload that runs this add-on. Workload names are matched too, because some images are just called
+     * {@code agent} or {@code controller}.
+     */
+    Optional<ClusterObject> in(Cluster cluster) {
+        Set<String> known = Set.of(names.split(" "));
+        return Workload.all(cluster)
+                .filter(each -> each.replicas() > 0)
+                .filter(each -> known.contains(each.item().name())
+                        || each.containers()
+                                .anyMatch(container -> known.contains(
+                                        ImageReference.of(container).name())))
+                .map(Workload::item)
+                .findFirst();
+    }
+
+    /** Returns a pass if the add-on is running, otherwise {@code missing}. */
+    Outcome or(Cluster cluster, Outcome missing) {
+        return in(cluster)
+                .<Outcome>map(found -> new Outcome.Passed("found " + found.title()))
+                .orElse(missing);
+    }
+}

@@ -1,0 +1,115 @@
+package io.davit.admin.audit;
+
+import io.davit.model.json.Json;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Checks that the cluster survives the loss of a machine or a zone. */
+final class AvailabilityChecks {
+
+    private static final int LEAST = 3;
+    private static final String ZONE = "topology.kubernetes.io/zone";
+
+    static final List<Check> POINTS = List.of(
+            new Check("control-plane-nodes", "At least 3 control plane nodes", AvailabilityChecks::controlPlaneNodes),
+            new Check("etcd-members", "An odd number of etcd members, at least 3", AvailabilityChecks::etcdMembers),
+            new Check("worker-zones", "Worker nodes in several zones", AvailabilityChecks::workerZones),
+            new Check("replicas", "Several replicas of important applications", AvailabilityChecks::replicas),
+            new Check("anti-affinity", "Replicas are spread across nodes", AvailabilityChecks::antiAffinity));
+
+    private AvailabilityChecks() {}
+
+    private static Outcome controlPlaneNodes(Cluster cluster) {
+        long nodes =
+                cluster.all(AuditedResource.NODES).filter(ControlPlane::hosts).count();
+        long servers = nodes >= LEAST ? nodes : Math.max(nodes, ControlPlane.apiServers(cluster));
+        if (servers == 0) {
+            return new Outcome.Question(
+                    "The control plane is not visible in any Node or Lease. Does it run on at least 3 machines?",
+                    "kubectl cluster-info");
+        }
+        return servers >= LEAST
+                ? new Outcome.Passed("the control plane runs on " + servers + " machines")
+                : Outcome.failed(
+                        "the control plane runs on only " + servers + (servers == 1 ? " machine" : " machines"),
+                        cluster.isDavit() ? "davit member add" : "kubeadm join --control-plane ENDPOINT");
+    }
+
+    private static Outcome etcdMembers(Cluster cluster) {
+        long members = ControlPlane.pods(cluster, "etcd").size();
+        if (members == 0) {
+            members = cluster.all(AuditedResource.NODES)
+                    .filter(node -> node.labels().containsKey("node-role.kubernetes.io/etcd"))
+                    .count();
+        }
+        if (members == 0) {
+            return new Outcome.Question(
+                    "etcd is not visible in any Pod or Node. Does it have 3, 5 or 7 members?", "etcdctl member list");
+        }
+        return members >= LEAST && members % 2 == 1
+                ? new Outcome.Passed(members + " members")
+                : Outcome.failed(
+                        "etcd has " + members + (members == 1 ? " member" : " members") + ", of which "
+                                + (members - 1) / 2 + " may fail; run 3, 5 or 7",
+                        "etcdctl member add NAME --peer-urls=URL");
+    }
+
+    private static Outcome workerZones(Cluster cluster) {
+        List<ClusterObject> nodes = cluster.all(AuditedResource.NODES).toList();
+        List<ClusterObject> workers = nodes.stream().allMatch(ControlPlane::hosts)
+                ? nodes
+                : nodes.stream().filter(node -> !ControlPlane.hosts(node)).toList();
+        Set<String> zones = workers.stream()
+                .map(node -> node.labels().getOrDefault(ZONE, ""))
+                .filter(zone -> !zone.isEmpty())
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (zones.size() > 1) {
+            return new Outcome.Passed("zones " + String.join(", ", zones));
+        }
+        return Outcome.of(
+                workers.stream()
+                        .filter(node -> !node.labels().containsKey(ZONE))
+                        .map(node -> node.finding("has no zone", node.kubectl("label") + " " + ZONE + "=ZONE")),
+                Outcome.failed(
+                        zones.isEmpty()
+                                ? "there are no worker nodes"
+                                : "all worker nodes are in zone " + String.join("", zones),
+                        "kubectl get nodes -L " + ZONE));
+    }
+
+    private static Outcome replicas(Cluster cluster) {
+        return Outcome.of(
+                Workload.replicated(cluster)
+                        .filter(each -> each.replicas() == 1)
+                        .map(each ->
+                                each.item().finding("has 1 replica", each.item().kubectl("scale") + " --replicas=2")),
+                "no Deployment or StatefulSet has a single replica");
+    }
+
+    private static Outcome antiAffinity(Cluster cluster) {
+        return Outcome.of(
+                Workload.replicated(cluster)
+                        .filter(each -> each.replicas() > 1
+                                && each.pod().at("/affinity/podAntiAffinity").isEmpty()
+                                && each.pod().path("topologySpreadConstraints").isEmpty())
+                        .map(each -> each.item()
+                                .finding(
+                                        "has neither podAntiAffinity nor topologySpreadConstraints, so all replicas may share a node",
+                                        each.item().kubectl("patch") + " -p " + ClusterObject.quoted(spread(each)))),
+                "every replicated workload has anti-affinity or a topology spread constraint");
+    }
+
+    private static String spread(Workload workload) {
+        ObjectNode patch = Json.object();
+        patch.withArray("/spec/template/spec/topologySpreadConstraints")
+                .addObject()
+                .put("maxSkew", 1)
+                .put("topologyKey", "kubernetes.io/hostname")
+                .put("whenUnsatisfiable", "ScheduleAnyway")
+                .set("labelSelector", workload.item().at("/spec/selector"));
+        return Json.text(patch);
+    }
+}

@@ -1,0 +1,205 @@
+package io.davit.admin.audit;
+
+import io.davit.backup.capture.NamespacePatterns;
+import io.davit.model.selector.LabelSelector;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Checks for backup and recovery. Davit and Velero schedules both count, unless suspended. */
+final class BackupChecks {
+
+    private static final String SOURCES = "kubectl explain backups.davit.io.spec.sources";
+
+    static final List<Check> POINTS = List.of(
+            new Check("etcd-backup", "etcd is backed up regularly", BackupChecks::etcd),
+            new Check("data-backup", "Application data is backed up", BackupChecks::data),
+            new Check("restore-tested", "A restore has been tested", BackupChecks::restores),
+            Check.question(
+                    "recovery-plan",
+                    "A written recovery plan",
+                    "Is there a recovery plan, stored outside the cluster, that says who restores what and where the keys are?",
+                    "davit backup list"),
+            new Check("state-export", "Cluster state is exported", BackupChecks::state));
+
+    private BackupChecks() {}
+
+    private static Outcome etcd(Cluster cluster) {
+        Optional<ClusterObject> schedule = scheduled(cluster, AuditedResource.ETCD_SCHEDULES)
+                .findFirst()
+                .or(() -> scheduled(cluster, AuditedResource.CRON_JOBS)
+                        .filter(BackupChecks::savesEtcd)
+                        .findFirst());
+        if (schedule.isPresent()) {
+            return new Outcome.Passed("found " + schedule.get().title());
+        }
+        return cluster.serves(AuditedResource.ETCD_SCHEDULES)
+                        || !ControlPlane.pods(cluster, "etcd").isEmpty()
+                ? Outcome.failed(
+                        "no EtcdSnapshotSchedule or CronJob takes snapshots of etcd",
+                        "kubectl explain etcdsnapshotschedules.spec")
+                : new Outcome.Question(
+                        "etcd runs outside the cluster. Are snapshots taken on a schedule?",
+                        "etcdctl snapshot save FILE");
+    }
+
+    private static boolean savesEtcd(ClusterObject cronJob) {
+        String pod = cronJob.at("/spec/jobTemplate/spec/template/spec").toString();
+        return pod.contains("etcdctl") && pod.contains("snapshot") && pod.contains("save");
+    }
+
+    private static Outcome data(Cluster cluster) {
+        return Outcome.of(
+                Workload.replicated(cluster)
+                        .filter(each ->
+                                !each.item().at("/spec/volumeClaimTemplates").isEmpty())
+                        .filter(each -> !hasDataBackup(cluster, each))
+                        .map(each -> each.item()
+                                .finding("no scheduled backup covers its volumes or dumps its data", SOURCES)),
+                "every StatefulSet with volumes has a scheduled backup");
+    }
+
+    private static boolean hasDataBackup(Cluster cluster, Workload set) {
+        String namespace = set.item().namespace();
+        Map<String, String> labels = ClusterObject.strings(set.template().at("/metadata/labels"));
+        Predicate<JsonNode> claimed =
+                volume -> isClaimOf(set, volume.path("claimName").asString(""));
+        return sources(cluster, "command", namespace)
+                        .anyMatch(command -> !command.has("podSelector")
+                                || LabelSelector.of(command.path("podSelector")).matches(labels))
+                || sources(cluster, "volume", namespace).anyMatch(claimed)
+                || cluster.all(AuditedResource.CLAIMS)
+                        .anyMatch(claim -> claim.namespace().equals(namespace)
+                                && isClaimOf(set, claim.name())
+                                && isDiscovered(cluster, claim))
+                || veleroCopiesVolumes(cluster, namespace);
+    }
+
+    private static boolean isClaimOf(Workload set, String claim) {
+        return set.item()
+                .each("/spec/volumeClaimTemplates")
+                .anyMatch(template -> claim.startsWith(template.at("/metadata/name")
+                                .asString("") + "-" + set.item().name() + "-"));
+    }
+
+    /** Returns whether the {@code volumes} of a scheduled Backup select the PVC. */
+    private static boolean isDiscovered(Cluster cluster, ClusterObject claim) {
+        return !"true"
+                        .equals(ClusterObject.strings(claim.at("/metadata/annotations"))
+                                .get("davit.io/exclude-volume-data"))
+                && scheduled(cluster, AuditedResource.BACKUPS)
+                        .anyMatch(backup -> backup.each("/spec/sources")
+                                .anyMatch(source -> source.has("volumes")
+                                        && selects(source.path("selector"), claim)
+                                        && selects(source.at("/volumes/selector"), claim)
+                                        && covers(cluster, source, backup.namespace(), claim.namespace())));
+    }
+
+    private static boolean covers(Cluster cluster, JsonNode source, String home, String namespace) {
+        JsonNode names = source.path("namespaces");
+        JsonNode selector = source.path("namespaceSelector");
+        boolean named = names.isEmpty() ? selector.isObject() || namespace.equals(home) : matches(names, namespace);
+        return (named || source.path("cluster").asBoolean(false))
+                && !matches(source.path("excludedNamespaces"), namespace)
+                && (!selector.isObject()
+                        || cluster.all(AuditedResource.NAMESPACES)
+                                .anyMatch(each -> each.name().equals(namespace) && selects(selector, each)));
+    }
+
+    private static boolean matches(JsonNode globs, String namespace) {
+        return NamespacePatterns.matcher(
+                        globs.valueStream().map(glob -> glob.asString("")).toList())
+                .test(namespace);
+    }
+
+    private static boolean selects(JsonNode selector, ClusterObject object) {
+        return !selector.isObject() || LabelSelector.of(selector).matches(object.labels());
+    }
+
+    static Outcome volumes(Cluster cluster) {
+        return Outcome.of(
+                cluster.judged(AuditedResource.CLAIMS)
+                        .filter(claim ->
+                                !veleroCopiesVolumes(cluster, claim.namespace()) && !isDiscovered(cluster, claim))
+                        .filter(claim -> sources(cluster, "volume", claim.namespace())
+                                .noneMatch(volume ->
+                                        volume.path("claimName").asString("").equals(claim.name())))
+                        .map(claim -> claim.finding("no scheduled backup covers it", SOURCES + ".volume")),
+                "every PVC has a scheduled backup");
+    }
+
+    private static Outcome restores(Cluster cluster) {
+        Optional<ClusterObject> proof = Stream.of(
+                        cluster.all(AuditedResource.RESTORES)
+                                .filter(restore -> !restore.at("/spec/dryRun").asBoolean(false)
+                                        && restore.condition("Ready", "True").isPresent()),
+                        cluster.all(AuditedResource.VELERO_RESTORES)
+                                .filter(restore -> restore.text("/status/phase").equals("Completed")))
+                .flatMap(Function.identity())
+                .findFirst();
+        return Outcome.of(
+                Stream.of(AuditedResource.BACKUPS, AuditedResource.ETCD_SCHEDULES)
+                        .flatMap(resource -> scheduled(cluster, resource))
+                        .filter(each -> each.text("/status/lastVerifiedTime").isEmpty())
+                        .map(each -> each.finding(
+                                "none of its backups has been verified",
+                                each.resource() == AuditedResource.BACKUPS
+                                        ? "davit backup now " + each.name() + each.namespaceFlag()
+                                        : each.kubectl("describe"))),
+                proof.<Outcome>map(restore -> new Outcome.Passed(restore.title() + " succeeded"))
+                        .orElse(new Outcome.Question(
+                                "No restore is recorded in the cluster. When was a backup last restored and the result tested?",
+                                "davit backup restore NAME --map NAMESPACE=TRIAL_NAMESPACE")));
+    }
+
+    private static Outcome state(Cluster cluster) {
+        return scheduled(cluster, AuditedResource.BACKUPS)
+                .filter(backup -> backup.each("/spec/sources")
+                        .anyMatch(source -> source.path("cluster").asBoolean(false)))
+                .findFirst()
+                .or(() -> scheduled(cluster, AuditedResource.VELERO_SCHEDULES)
+                        .filter(each -> includes(each, "*"))
+                        .findFirst())
+                .<Outcome>map(found -> new Outcome.Passed("found " + found.title()))
+                .orElseGet(() -> AddOn.GITOPS.or(
+                        cluster,
+                        Outcome.failed(
+                                "no scheduled backup covers all cluster objects, and no GitOps controller is running",
+                                SOURCES + ".cluster")));
+    }
+
+    private static Stream<ClusterObject> scheduled(Cluster cluster, AuditedResource resource) {
+        return cluster.all(resource)
+                .filter(each -> !each.text("/spec/schedule").isEmpty())
+                .filter(each -> !each.at("/spec/suspend").asBoolean(false)
+                        && !each.at("/spec/paused").asBoolean(false));
+    }
+
+    /** Returns the sources of the given type in the scheduled Backups that cover a namespace. */
+    private static Stream<JsonNode> sources(Cluster cluster, String type, String namespace) {
+        return scheduled(cluster, AuditedResource.BACKUPS)
+                .flatMap(backup -> backup.each("/spec/sources")
+                        .filter(source -> source.has(type))
+                        .map(source -> source.path(type))
+                        .filter(source -> source.path("namespace")
+                                .asString(backup.namespace())
+                                .equals(namespace)));
+    }
+
+    private static boolean veleroCopiesVolumes(Cluster cluster, String namespace) {
+        return scheduled(cluster, AuditedResource.VELERO_SCHEDULES)
+                .filter(each -> each.at("/spec/template/snapshotVolumes").asBoolean(true)
+                        || each.at("/spec/template/defaultVolumesToFsBackup").asBoolean(false))
+                .anyMatch(each -> includes(each, namespace));
+    }
+
+    private static boolean includes(ClusterObject schedule, String namespace) {
+        JsonNode included = schedule.at("/spec/template/includedNamespaces");
+        return (included.isEmpty() || ClusterObject.has(included, "*", namespace))
+                && !ClusterObject.has(schedule.at("/spec/template/excludedNamespaces"), namespace);
+    }
+}

@@ -1,0 +1,144 @@
+package io.davit.admin.audit;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Checks for CPU and memory management. */
+final class CapacityChecks {
+
+    static final List<Check> POINTS = List.of(
+            new Check(
+                    "requests-and-limits", "Requests and limits on every container", CapacityChecks::requestsAndLimits),
+            new Check("quotas", "Quotas per namespace", CapacityChecks::quotas),
+            new Check("horizontal-autoscaling", "Horizontal autoscaling", CapacityChecks::autoscalers),
+            new Check("priorities", "Priorities and preemption", CapacityChecks::priorities),
+            new Check(
+                    "cluster-autoscaling",
+                    "Cluster autoscaling",
+                    cluster -> AddOn.NODE_AUTOSCALER.or(
+                            cluster,
+                            new Outcome.Question(
+                                    "No node autoscaler runs in the cluster. How are nodes added when pods no longer fit?",
+                                    "kubectl get pods -A --field-selector=status.phase=Pending"))));
+
+    private CapacityChecks() {}
+
+    private static Outcome requestsAndLimits(Cluster cluster) {
+        Map<String, List<ClusterObject>> ranges =
+                cluster.all(AuditedResource.LIMIT_RANGES).collect(Collectors.groupingBy(ClusterObject::namespace));
+        return Outcome.of(
+                Workload.judged(cluster)
+                        .flatMap(each -> each.ofContainers(
+                                container -> missing(
+                                        each,
+                                        container,
+                                        ranges.getOrDefault(each.item().namespace(), List.of())),
+                                name -> each.item().kubectl("set resources") + " -c " + name
+                                        + " --requests=cpu=CPU,memory=MEMORY --limits=memory=MEMORY")),
+                "every container has CPU and memory requests and a memory limit");
+    }
+
+    /**
+     * Returns the missing requests and limits. A CPU limit is not required, because it throttles a container even on an
+     * idle node. A limit also serves as the default request.
+     */
+    private static List<String> missing(Workload workload, JsonNode container, List<ClusterObject> ranges) {
+        List<JsonNode> defaults = ranges.stream()
+                .flatMap(range -> range.each("/spec/limits"))
+                .filter(limit -> limit.path("type").asString("").equals("Container"))
+                .toList();
+        Predicate<String> set = field -> !container.at("/resources/" + field).isMissingNode()
+                || !workload.pod().at("/resources/" + field).isMissingNode();
+        List<String> missing = new ArrayList<>();
+        for (String resource : List.of("cpu", "memory")) {
+            if (!set.test("requests/" + resource)
+                    && !set.test("limits/" + resource)
+                    && defaults.stream()
+                            .noneMatch(limit -> limit.path("defaultRequest").has(resource))) {
+                missing.add("has no " + resource + " request");
+            }
+        }
+        if (!set.test("limits/memory")
+                && defaults.stream().noneMatch(limit -> limit.path("default").has("memory"))) {
+            missing.add("has no memory limit");
+        }
+        return missing;
+    }
+
+    private static Outcome quotas(Cluster cluster) {
+        Set<String> unlimited = Workload.judged(cluster)
+                .map(each -> each.item().namespace())
+                .collect(Collectors.toCollection(HashSet::new));
+        cluster.all(AuditedResource.QUOTAS).forEach(quota -> unlimited.remove(quota.namespace()));
+        return Outcome.of(
+                cluster.all(AuditedResource.NAMESPACES)
+                        .filter(namespace -> unlimited.contains(namespace.name()))
+                        .map(namespace -> namespace.finding(
+                                "has workloads but no ResourceQuota",
+                                "kubectl create quota default -n " + namespace.name()
+                                        + " --hard=requests.cpu=CPU,requests.memory=MEMORY")),
+                "every namespace with workloads has a ResourceQuota");
+    }
+
+    private static Outcome autoscalers(Cluster cluster) {
+        List<ClusterObject> autoscalers =
+                cluster.judged(AuditedResource.AUTOSCALERS).toList();
+        Optional<Workload> any = Workload.replicated(cluster).findFirst();
+        if (autoscalers.isEmpty()) {
+            return any.isEmpty()
+                    ? new Outcome.Passed("there is nothing to scale")
+                    : Outcome.failed(
+                            "no workload has a HorizontalPodAutoscaler",
+                            any.get().item().kubectl("autoscale") + " --min=2 --max=MAX");
+        }
+        return Outcome.of(
+                autoscalers.stream()
+                        .flatMap(each -> Stream.of("AbleToScale", "ScalingActive")
+                                .flatMap(type -> each.condition(type, "False").stream())
+                                .filter(condition ->
+                                        !condition.path("reason").asString("").equals("ScalingDisabled"))
+                                .limit(1)
+                                .map(condition -> each.finding(
+                                        "cannot scale: "
+                                                + condition.path("message").asString(""),
+                                        each.kubectl("describe")))),
+                "found " + autoscalers.getFirst().title());
+    }
+
+    private static Outcome priorities(Cluster cluster) {
+        List<Workload> workloads = Workload.judged(cluster).toList();
+        if (workloads.isEmpty()) {
+            return new Outcome.Passed("there are no workloads to prioritize");
+        }
+        Set<String> classes = cluster.all(AuditedResource.PRIORITY_CLASSES)
+                .map(ClusterObject::name)
+                .collect(Collectors.toSet());
+        List<Workload> ranked =
+                workloads.stream().filter(each -> !priority(each).isEmpty()).toList();
+        if (ranked.isEmpty()) {
+            return Outcome.failed(
+                    "no workload sets a PriorityClass, so none takes precedence when nodes are full",
+                    "kubectl create priorityclass important --value=1000");
+        }
+        return Outcome.of(
+                ranked.stream()
+                        .filter(each -> !classes.contains(priority(each)))
+                        .map(each -> each.item()
+                                .finding(
+                                        "references PriorityClass " + priority(each) + ", which does not exist",
+                                        "kubectl create priorityclass " + priority(each) + " --value=1000")),
+                ranked.size() + " of " + workloads.size() + " workloads set a PriorityClass");
+    }
+
+    private static String priority(Workload workload) {
+        return workload.pod().path("priorityClassName").asString("");
+    }
+}

@@ -1,0 +1,82 @@
+package io.davit.admin.audit;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** An object listed from the cluster. */
+record ClusterObject(AuditedResource resource, JsonNode json) {
+
+    private static final Pattern SHELL_WORD = Pattern.compile("[\\w.:@/=+-]+");
+
+    String name() {
+        return text("/metadata/name");
+    }
+
+    /** Returns the namespace, or an empty string for a cluster-scoped object. */
+    String namespace() {
+        return text("/metadata/namespace");
+    }
+
+    JsonNode at(String pointer) {
+        return json.at(pointer);
+    }
+
+    /** Returns the string at a JSON pointer, or an empty string if it is missing. */
+    String text(String pointer) {
+        return json.at(pointer).asString("");
+    }
+
+    Stream<JsonNode> each(String pointer) {
+        return json.at(pointer).valueStream();
+    }
+
+    Map<String, String> labels() {
+        return strings(at("/metadata/labels"));
+    }
+
+    Optional<JsonNode> condition(String type, String status) {
+        return each("/status/conditions")
+                .filter(it -> it.path("type").asString("").equals(type)
+                        && it.path("status").asString("").equals(status))
+                .findFirst();
+    }
+
+    /** Returns a display name such as {@code Deployment shop/web}. */
+    String title() {
+        return resource.kind() + " " + (namespace().isEmpty() ? "" : namespace() + "/") + name();
+    }
+
+    /** Returns a kubectl command for this object. The name is quoted, because role names may contain any character. */
+    String kubectl(String verb) {
+        return "kubectl " + verb + " " + resource.qualified() + "/" + quoted(name()) + namespaceFlag();
+    }
+
+    String namespaceFlag() {
+        return namespace().isEmpty() ? "" : " -n " + quoted(namespace());
+    }
+
+    Finding finding(String message, String command) {
+        return new Finding(this, message, command);
+    }
+
+    static String quoted(String word) {
+        return SHELL_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    static Map<String, String> strings(JsonNode map) {
+        Map<String, String> strings = new TreeMap<>();
+        map.properties()
+                .forEach(each -> strings.put(each.getKey(), each.getValue().asString("")));
+        return strings;
+    }
+
+    /** Returns whether a string array contains any of the values. */
+    static boolean has(JsonNode list, String... values) {
+        return list.valueStream().anyMatch(each -> List.of(values).contains(each.asString("")));
+    }
+}

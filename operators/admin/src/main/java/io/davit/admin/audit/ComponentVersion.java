@@ -1,0 +1,46 @@
+package io.davit.admin.audit;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A component version, without vendor suffixes. */
+record ComponentVersion(int major, int minor, int patch) implements Comparable<ComponentVersion> {
+
+    private static final Pattern VERSION = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?");
+    private static final Comparator<ComponentVersion> ORDER = Comparator.comparingInt(ComponentVersion::major)
+            .thenComparingInt(ComponentVersion::minor)
+            .thenComparingInt(ComponentVersion::patch);
+
+    /** Parses versions such as {@code v1.33.4-eks-1} and {@code 3.5.21-0}. */
+    static Optional<ComponentVersion> of(String text) {
+        Matcher found = VERSION.matcher(text);
+        if (!found.lookingAt()) {
+            return Optional.empty();
+        }
+        return Optional.of(new ComponentVersion(
+                Integer.parseInt(found.group(1)),
+                Integer.parseInt(found.group(2)),
+                found.group(3) == null ? 0 : Integer.parseInt(found.group(3))));
+    }
+
+    /** Returns the minor release, such as {@code 1.33}. */
+    String line() {
+        return major + "." + minor;
+    }
+
+    boolean isBefore(ComponentVersion other) {
+        return compareTo(other) < 0;
+    }
+
+    @Override
+    public int compareTo(ComponentVersion other) {
+        return ORDER.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return line() + "." + patch;
+    }
+}

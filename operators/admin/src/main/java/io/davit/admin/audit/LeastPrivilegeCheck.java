@@ -1,0 +1,92 @@
+package io.davit.admin.audit;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Finds overly broad role bindings. Named users and groups may be administrators; service accounts and groups such as
+ * {@code system:authenticated} may not.
+ */
+final class LeastPrivilegeCheck {
+
+    private static final Set<String> EVERYBODY =
+            Set.of("system:anonymous", "system:unauthenticated", "system:authenticated", "system:serviceaccounts");
+
+    private LeastPrivilegeCheck() {}
+
+    static Outcome check(Cluster cluster) {
+        Map<String, ClusterObject> roles = new HashMap<>();
+        Stream.of(AuditedResource.CLUSTER_ROLES, AuditedResource.ROLES)
+                .flatMap(cluster::all)
+                .forEach(role -> roles.put(role.title(), role));
+        Stream<Finding> bindings = Stream.of(AuditedResource.CLUSTER_ROLE_BINDINGS, AuditedResource.ROLE_BINDINGS)
+                .flatMap(cluster::all)
+                .filter(binding -> !binding.labels().containsKey("kubernetes.io/bootstrapping"))
+                .flatMap(binding ->
+                        Stream.ofNullable(roles.get(roleOf(binding))).flatMap(role -> excess(cluster, binding, role)));
+        Stream<Finding> servers = ControlPlane.pods(cluster, "kube-apiserver").stream()
+                .filter(pod -> ControlPlane.flag(pod, "--authorization-mode")
+                        .orElse("")
+                        .contains("AlwaysAllow"))
+                .map(pod -> pod.finding(
+                        "allows every request; set --authorization-mode=Node,RBAC", pod.kubectl("describe")));
+        return Outcome.of(
+                Stream.concat(servers, bindings),
+                "no service account has full permissions, and no catch-all built-in group can write objects or read Secrets");
+    }
+
+    private static String roleOf(ClusterObject binding) {
+        String kind = binding.text("/roleRef/kind");
+        return kind + " " + (kind.equals("Role") ? binding.namespace() + "/" : "") + binding.text("/roleRef/name");
+    }
+
+    private static Stream<Finding> excess(Cluster cluster, ClusterObject binding, ClusterObject role) {
+        boolean everything = role.each("/rules")
+                .anyMatch(rule -> ClusterObject.has(rule.path("verbs"), "*")
+                        && ClusterObject.has(rule.path("resources"), "*")
+                        && ClusterObject.has(rule.path("apiGroups"), "*", ""));
+        boolean sensitive = role.each("/rules").anyMatch(LeastPrivilegeCheck::isSensitive);
+        return binding.each("/subjects").flatMap(subject -> {
+            String name = subject.path("name").asString("");
+            String account = account(subject, binding);
+            if (account.isEmpty() && EVERYBODY.contains(name) && sensitive) {
+                return Stream.of(binding.finding(
+                        "lets " + name + " write objects or read Secrets through " + role.title(),
+                        binding.kubectl("edit")));
+            }
+            if (!account.isEmpty() && everything && cluster.judges(account.substring(0, account.indexOf('/')))) {
+                return Stream.of(binding.finding(
+                        "grants service account " + account + " full permissions through " + role.title(),
+                        "davit rights compare " + ClusterObject.quoted(account) + " AUDIT_LOG"));
+            }
+            return Stream.empty();
+        });
+    }
+
+    /** Returns {@code namespace/name} for a subject that refers to service accounts, otherwise an empty string. */
+    private static String account(JsonNode subject, ClusterObject binding) {
+        String name = subject.path("name").asString("");
+        if (subject.path("kind").asString("").equals("ServiceAccount")) {
+            return subject.path("namespace").asString(binding.namespace()) + "/" + name;
+        }
+        String[] parts = name.split(":");
+        if (name.startsWith("system:serviceaccount:") && parts.length == 4) {
+            return parts[2] + "/" + parts[3];
+        }
+        return name.startsWith("system:serviceaccounts:") && parts.length == 3 ? parts[2] + "/*" : "";
+    }
+
+    private static boolean isSensitive(JsonNode rule) {
+        boolean writes = ClusterObject.has(
+                rule.path("verbs"), "*", "create", "update", "patch", "delete", "deletecollection", "impersonate");
+        boolean stored = rule.path("resources")
+                .valueStream()
+                .anyMatch(each -> !each.asString("").endsWith("reviews"));
+        boolean secrets = ClusterObject.has(rule.path("resources"), "*", "secrets")
+                && ClusterObject.has(rule.path("apiGroups"), "*", "");
+        return (writes && stored) || secrets;
+    }
+}

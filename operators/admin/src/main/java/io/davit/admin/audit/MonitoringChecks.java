@@ -1,0 +1,70 @@
+package io.davit.admin.audit;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Checks for monitoring, alerting and logging. */
+final class MonitoringChecks {
+
+    private static final String RULES = "kubectl get prometheusrules -A";
+
+    static final List<Check> POINTS = List.of(
+            new Check(
+                    "monitoring",
+                    "Cluster monitoring",
+                    cluster -> AddOn.MONITORING.or(
+                            cluster,
+                            Outcome.failed(
+                                    "no Prometheus or other known metrics agent runs in the cluster",
+                                    "helm install monitoring prometheus-community/kube-prometheus-stack -n monitoring --create-namespace"))),
+            new Check(
+                    "alerts",
+                    "Alerts on key metrics",
+                    cluster -> alerts(cluster, "key metrics such as errors and latency", "")),
+            new Check(
+                    "logs",
+                    "Collected logs",
+                    cluster -> AddOn.LOG_COLLECTOR.or(
+                            cluster,
+                            Outcome.failed(
+                                    "no known log collector runs in the cluster, so logs are lost with their pods",
+                                    "helm install fluent-bit fluent/fluent-bit -n logging --create-namespace"))),
+            new Check(
+                    "control-plane-health",
+                    "Control plane health is monitored",
+                    cluster -> alerts(cluster, "the API server or etcd", "apiserver", "etcd")),
+            new Check(
+                    "resource-alerts",
+                    "Alerts on resource usage",
+                    cluster -> alerts(cluster, "CPU or memory usage", "cpu", "memory")),
+            new Check(
+                    "tracing",
+                    "Distributed tracing",
+                    cluster -> AddOn.TRACING.or(
+                            cluster,
+                            new Outcome.Question(
+                                    "No tracing backend runs in the cluster. Do applications send traces to an external one?",
+                                    "kubectl get pods -A -o yaml | grep OTEL_EXPORTER"))));
+
+    private MonitoringChecks() {}
+
+    /**
+     * Checks that some alert expression contains one of the words. Alert rules are only visible as the Prometheus
+     * Operator's PrometheusRules.
+     */
+    static Outcome alerts(Cluster cluster, String subject, String... words) {
+        if (!cluster.serves(AuditedResource.PROMETHEUS_RULES)) {
+            return new Outcome.Question("Are there alerts for " + subject + "?", "promtool check rules RULES_FILE");
+        }
+        return cluster.all(AuditedResource.PROMETHEUS_RULES)
+                .filter(each -> each.each("/spec/groups")
+                        .flatMap(group -> group.path("rules").valueStream())
+                        .filter(rule -> rule.has("alert"))
+                        .map(rule -> rule.path("expr").asString("").toLowerCase(Locale.ROOT))
+                        .anyMatch(expression -> Stream.of(words).anyMatch(expression::contains)))
+                .findFirst()
+                .<Outcome>map(found -> new Outcome.Passed("found " + found.title()))
+                .orElseGet(() -> Outcome.failed("no PrometheusRule has an alert for " + subject, RULES));
+    }
+}

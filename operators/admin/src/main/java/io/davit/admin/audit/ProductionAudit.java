@@ -1,0 +1,93 @@
+package io.davit.admin.audit;
+
+import io.davit.admin.client.RawApiClient;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The results of running the production checklist against one cluster. The audit only lists objects. */
+public final class ProductionAudit {
+
+    private record Area(String name, List<Check> points) {}
+
+    private static final List<Area> CHECKLIST = List.of(
+            new Area("Availability", AvailabilityChecks.POINTS),
+            new Area("Security", SecurityChecks.POINTS),
+            new Area("Monitoring", MonitoringChecks.POINTS),
+            new Area("Backup", BackupChecks.POINTS),
+            new Area("Resources", CapacityChecks.POINTS),
+            new Area("Network", NetworkChecks.POINTS),
+            new Area("Storage", StorageChecks.POINTS),
+            new Area("Upgrades", UpgradeChecks.POINTS),
+            new Area("Versions", VersionChecks.POINTS));
+
+    private final String server;
+    private final String version;
+    private final List<CheckResult> results;
+
+    private ProductionAudit(String server, String version, List<CheckResult> results) {
+        this.server = server;
+        this.version = version;
+        this.results = results;
+    }
+
+    /** Returns the IDs of all checks, in order. */
+    public static List<String> points() {
+        return CHECKLIST.stream()
+                .flatMap(area -> area.points().stream())
+                .map(Check::id)
+                .toList();
+    }
+
+    /**
+     * Reads the cluster and runs the checks.
+     *
+     * @param skipped IDs of the checks to skip
+     * @param excluded namespaces to exclude from workload checks
+     * @throws ClientException if the server is unreachable or rejects the credentials
+     */
+    public static ProductionAudit of(RawApiClient api, Set<String> skipped, Set<String> excluded, Instant now) {
+        Cluster cluster = new Cluster(api::get, excluded, now);
+        return new ProductionAudit(
+                api.server().toString(),
+                cluster.gitVersion(),
+                CHECKLIST.stream()
+                        .flatMap(area -> area.points().stream()
+                                .map(check -> new CheckResult(
+                                        area.name(),
+                                        check,
+                                        skipped.contains(check.id()) ? new Outcome.Skipped() : check(check, cluster))))
+                        .toList());
+    }
+
+    private static Outcome check(Check check, Cluster cluster) {
+        try {
+            return check.check().apply(cluster);
+        } catch (Cluster.Unreadable e) {
+            return e.outcome();
+        }
+    }
+
+    public boolean hasFindings() {
+        return results.stream().anyMatch(each -> each.outcome() instanceof Outcome.Failed);
+    }
+
+    /** Returns whether every resource that the checks need could be read. */
+    public boolean isComplete() {
+        return results.stream().noneMatch(each -> each.outcome() instanceof Outcome.Unknown);
+    }
+
+    /** Returns the text report, with at most {@code findings} findings per check. */
+    public List<String> lines(int findings) {
+        return TextReport.lines(server, version, results, findings);
+    }
+
+    public ObjectNode json() {
+        return JsonReport.of(server, version, results);
+    }
+
+    public ObjectNode sarif() {
+        return SarifResults.of(results, isComplete());
+    }
+}

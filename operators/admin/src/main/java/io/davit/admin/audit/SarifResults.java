@@ -1,0 +1,49 @@
+package io.davit.admin.audit;
+
+import io.davit.admission.report.SarifReport;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Maps an audit to SARIF: a rule for each check and a result for each finding. A manual check is a result of kind {@code review}; a check that could
+ * not run is a result of kind {@code open}.
+ */
+final class SarifResults {
+
+    private SarifResults() {}
+
+    static ObjectNode of(List<CheckResult> results, boolean complete) {
+        SarifReport report = new SarifReport();
+        for (CheckResult result : results) {
+            ObjectNode rule = report.addRule(result.point().id());
+            rule.putObject("shortDescription").put("text", result.point().title());
+            rule.putObject("properties").putArray("tags").add(result.area());
+            result.findings().forEach(finding -> add(report, result, "fail", finding));
+            String kind = result.outcome() instanceof Outcome.Question ? "review" : "open";
+            result.command()
+                    .ifPresent(command -> add(report, result, kind, Finding.ofCluster(result.message(), command)));
+        }
+        report.toJson().withObject("/runs/0/invocations/0").put("executionSuccessful", complete);
+        return report.toJson();
+    }
+
+    private static void add(SarifReport report, CheckResult of, String kind, Finding finding) {
+        ClusterObject clusterObject = finding.object();
+        // Code scanning tools drop results without a file, so each object stands in for one.
+        Stream<String> path = clusterObject == null
+                ? Stream.of("cluster")
+                : Stream.of(
+                                "cluster",
+                                clusterObject.namespace(),
+                                clusterObject.resource().qualified(),
+                                clusterObject.name())
+                        .filter(segment -> !segment.isEmpty());
+        String message = finding.text() + "\nCommand: " + finding.command();
+        report.addResult(of.point().id(), kind.equals("fail") ? "error" : "none", message, path)
+                .put("kind", kind)
+                .withObject("/locations/0/logicalLocations/0")
+                .put("fullyQualifiedName", clusterObject == null ? "cluster" : clusterObject.title())
+                .put("kind", "resource");
+    }
+}

@@ -1,0 +1,84 @@
+package io.davit.admin.audit;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks for storage. */
+final class StorageChecks {
+
+    private static final String DEFAULT = "storageclass.kubernetes.io/is-default-class";
+
+    static final List<Check> POINTS = List.of(
+            new Check("storage-fit", "Storage suited to the workload", StorageChecks::fit),
+            new Check("storage-classes", "StorageClasses, including a default", StorageChecks::classes),
+            new Check("volume-backups", "Backups of volumes", BackupChecks::volumes),
+            Check.question(
+                    "storage-performance",
+                    "Storage performance was tested",
+                    "Have latency and throughput been measured for each StorageClass and for etcd's disks?",
+                    "fio --name=trial --directory=DIR --rw=write --fdatasync=1 --bs=4k --size=64m"),
+            new Check(
+                    "storage-monitoring",
+                    "Storage is monitored",
+                    cluster -> MonitoringChecks.alerts(
+                            cluster, "volumes filling up", "kubelet_volume_stats", "persistentvolume")));
+
+    private StorageChecks() {}
+
+    private static Outcome fit(Cluster cluster) {
+        Set<String> classes = cluster.all(AuditedResource.STORAGE_CLASSES)
+                .map(ClusterObject::name)
+                .collect(Collectors.toSet());
+        Stream<Finding> claims = cluster.judged(AuditedResource.CLAIMS).flatMap(claim -> {
+            String wanted = claim.text("/spec/storageClassName");
+            String phase = claim.text("/status/phase");
+            if (phase.equals("Lost")) {
+                return Stream.of(claim.finding("has lost its volume", claim.kubectl("describe")));
+            }
+            return !phase.equals("Bound") && !wanted.isEmpty() && !classes.contains(wanted)
+                    ? Stream.of(claim.finding(
+                            "is waiting for StorageClass " + wanted + ", which does not exist",
+                            "kubectl get storageclasses"))
+                    : Stream.empty();
+        });
+        Stream<Finding> volumes = cluster.all(AuditedResource.VOLUMES)
+                .filter(volume -> volume.at("/spec/hostPath").isObject()
+                        && cluster.judges(volume.text("/spec/claimRef/namespace")))
+                .map(volume ->
+                        volume.finding("is a hostPath, whose data is lost with its node", volume.kubectl("describe")));
+        return Outcome.of(
+                Stream.concat(claims, volumes),
+                new Outcome.Question(
+                        "Do the access modes, durability and speed of each volume suit its application?",
+                        "kubectl get persistentvolumeclaims -A"));
+    }
+
+    private static Outcome classes(Cluster cluster) {
+        List<ClusterObject> classes =
+                cluster.all(AuditedResource.STORAGE_CLASSES).toList();
+        List<ClusterObject> defaults = classes.stream()
+                .filter(each -> each.at("/metadata/annotations")
+                        .path(DEFAULT)
+                        .asString("")
+                        .equals("true"))
+                .toList();
+        if (classes.isEmpty()) {
+            return Outcome.failed("there is no StorageClass; install a CSI driver", "kubectl get csidrivers");
+        }
+        return switch (defaults.size()) {
+            case 0 ->
+                Outcome.failed(
+                        "no StorageClass is the default",
+                        classes.getFirst().kubectl("annotate") + " --overwrite " + DEFAULT + "=true");
+            case 1 -> new Outcome.Passed("the default is " + defaults.getFirst().name());
+            default ->
+                new Outcome.Failed(defaults.stream()
+                        .map(each -> each.finding(
+                                "is one of " + defaults.size() + " default StorageClasses",
+                                each.kubectl("annotate") + " " + DEFAULT + "-"))
+                        .toList());
+        };
+    }
+}

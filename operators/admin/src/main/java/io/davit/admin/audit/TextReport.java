@@ -1,0 +1,68 @@
+package io.davit.admin.audit;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/** Renders an audit as text: the checklist by area, then the manual checks. */
+final class TextReport {
+
+    private static final String INDENT = " ".repeat(11);
+
+    private TextReport() {}
+
+    static List<String> lines(String server, String version, List<CheckResult> results, int most) {
+        List<String> lines = new ArrayList<>(List.of("Audit of " + server + ", Kubernetes " + version));
+        String area = "";
+        for (CheckResult result : results) {
+            if (result.outcome() instanceof Outcome.Question) {
+                continue;
+            }
+            if (!result.area().equals(area)) {
+                area = result.area();
+                lines.addAll(List.of("", area));
+            }
+            add(lines, result, most);
+        }
+        List<CheckResult> questions = results.stream()
+                .filter(each -> each.outcome() instanceof Outcome.Question)
+                .toList();
+        if (!questions.isEmpty()) {
+            lines.addAll(List.of("", "Manual checks"));
+            questions.forEach(question -> add(lines, question, most));
+        }
+        Function<String, Long> count = status -> results.stream()
+                .filter(each -> each.outcome().status().equals(status))
+                .count();
+        lines.add("");
+        lines.add("%d passed, %d failed, %d manual, %d unknown, %d skipped"
+                .formatted(
+                        count.apply("pass"),
+                        count.apply("fail"),
+                        count.apply("question"),
+                        count.apply("unknown"),
+                        count.apply("skipped")));
+        return lines;
+    }
+
+    private static void add(List<String> lines, CheckResult result, int most) {
+        lines.add("  %-8s %s (%s)"
+                .formatted(
+                        result.outcome().status().toUpperCase(Locale.ROOT),
+                        result.point().title(),
+                        result.point().id()));
+        List<Finding> findings = result.findings();
+        if (findings.isEmpty()) {
+            lines.add(INDENT + result.message());
+            result.command().ifPresent(command -> lines.add(INDENT + "  $ " + command));
+        }
+        findings.stream().limit(most).forEach(finding -> {
+            lines.add(INDENT + finding.text());
+            lines.add(INDENT + "  $ " + finding.command());
+        });
+        if (findings.size() > most) {
+            lines.add(INDENT + "and " + (findings.size() - most) + " more; --all shows them");
+        }
+    }
+}

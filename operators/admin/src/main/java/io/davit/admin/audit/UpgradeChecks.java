@@ -1,0 +1,88 @@
+package io.davit.admin.audit;
+
+import io.davit.model.selector.LabelSelector;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Checks for upgrades and maintenance. */
+final class UpgradeChecks {
+
+    static final List<Check> POINTS = List.of(
+            Check.question(
+                    "upgrade-plan",
+                    "An upgrade plan",
+                    "Is there a plan to upgrade one minor version at a time, control plane first?",
+                    "kubeadm upgrade plan"),
+            Check.question(
+                    "upgrade-trial",
+                    "Upgrades are rehearsed in a test environment",
+                    "Is each upgrade rehearsed on a test cluster, and are deprecated APIs still in use?",
+                    "kubectl get --raw /metrics | grep apiserver_requested_deprecated_apis"),
+            new Check("node-maintenance", "A maintenance policy for nodes", UpgradeChecks::maintenance),
+            new Check("rollback", "Rollback is documented", UpgradeChecks::rollback),
+            new Check(
+                    "declarative-management",
+                    "Declarative management (Cluster API) was considered",
+                    cluster -> AddOn.CLUSTER_API.or(
+                            cluster,
+                            new Outcome.Question(
+                                    "Can the cluster be recreated from a declarative definition, such as with Cluster API?",
+                                    "clusterctl describe cluster NAME"))));
+
+    private UpgradeChecks() {}
+
+    private static Outcome maintenance(Cluster cluster) {
+        List<ClusterObject> budgets =
+                cluster.all(AuditedResource.DISRUPTION_BUDGETS).toList();
+        List<Workload> workloads = Workload.replicated(cluster).toList();
+        Stream<Finding> unguarded = workloads.stream()
+                .filter(each -> each.replicas() > 1
+                        && budgets.stream().noneMatch(budget -> each.isSelectedBy(budget, "/spec/selector")))
+                .map(each -> each.item()
+                        .finding(
+                                "has no PodDisruptionBudget, so a drain may evict all replicas at once",
+                                "kubectl create poddisruptionbudget "
+                                        + each.item().name() + each.item().namespaceFlag()
+                                        + " --max-unavailable=1 --selector="
+                                        + ClusterObject.quoted(
+                                                LabelSelector.of(each.item().at("/spec/selector"))
+                                                        .toString())));
+        Stream<Finding> blocking = budgets.stream()
+                .filter(budget -> allowsNothing(
+                        budget,
+                        workloads.stream()
+                                .filter(each -> each.isSelectedBy(budget, "/spec/selector"))
+                                .mapToInt(Workload::replicas)
+                                .sum()))
+                .map(budget ->
+                        budget.finding("never allows an eviction, so a drain blocks forever", budget.kubectl("edit")));
+        return Outcome.of(
+                Stream.concat(unguarded, blocking),
+                "every replicated workload has a PodDisruptionBudget, and none blocks a drain");
+    }
+
+    private static boolean allowsNothing(ClusterObject budget, int replicas) {
+        JsonNode least = budget.at("/spec/minAvailable");
+        String text = least.asString("");
+        // A percentage is rounded up.
+        long needed = text.endsWith("%")
+                ? Math.ceilDiv(Long.parseLong(text.substring(0, text.length() - 1)) * replicas, 100)
+                : least.asLong(0);
+        return replicas > 0 && (needed >= replicas || Set.of("0", "0%").contains(budget.text("/spec/maxUnavailable")));
+    }
+
+    private static Outcome rollback(Cluster cluster) {
+        return Outcome.of(
+                Workload.replicated(cluster)
+                        .map(Workload::item)
+                        .filter(each -> each.at("/spec/revisionHistoryLimit").asInt(1) == 0)
+                        .map(each -> each.finding(
+                                "keeps no revision history, so kubectl rollout undo cannot work",
+                                each.kubectl("patch") + " -p '{\"spec\":{\"revisionHistoryLimit\":10}}'")),
+                new Outcome.Question(
+                        "Is the rollback procedure documented for the cluster and for each application?",
+                        "helm history RELEASE"));
+    }
+}

@@ -1,0 +1,164 @@
+package io.davit.admin.audit;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Applies the {@link SkewPolicy} to each component. A component whose version is not visible becomes a manual check.
+ */
+final class VersionChecks {
+
+    private static final String NODES = "kubectl get nodes -o wide";
+    private static final Set<String> RUNTIMES = Set.of("containerd", "cri-o", "docker");
+
+    static final List<Check> POINTS = List.of(
+            new Check(
+                    "version-control-plane",
+                    "Control plane components run the same version",
+                    VersionChecks::controlPlane),
+            new Check("version-kubelet", "Kubelets are compatible with the API server", VersionChecks::kubelets),
+            new Check(
+                    "version-kube-proxy",
+                    "kube-proxy is compatible with the API server and kubelets",
+                    VersionChecks::proxies),
+            new Check("version-etcd", "etcd is compatible with the Kubernetes version", VersionChecks::etcd),
+            new Check(
+                    "version-container-runtime",
+                    "Container runtimes are compatible with their kubelets",
+                    VersionChecks::runtimes),
+            new Check(
+                    "version-kubectl",
+                    "kubectl is compatible with the API server",
+                    cluster -> new Outcome.Question(
+                            "Is every kubectl within one minor version of "
+                                    + cluster.version().line() + "?",
+                            "kubectl version")));
+
+    private VersionChecks() {}
+
+    private static Outcome controlPlane(Cluster cluster) {
+        List<ClusterObject> servers = ControlPlane.pods(cluster, "kube-apiserver");
+        List<ClusterObject> pods = Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")
+                .flatMap(component -> ControlPlane.pods(cluster, component).stream())
+                .toList();
+        List<ComponentVersion> versions = apiServers(cluster);
+        return judge(
+                pods,
+                VersionChecks::ofImage,
+                (pod, version) -> SkewPolicy.ofControlPlane(
+                        version, versions.getFirst(), versions.getLast(), servers.contains(pod)),
+                "kubeadm upgrade node",
+                new Outcome.Question(
+                        "Do all API servers, controller managers and schedulers run "
+                                + cluster.version().line() + "?",
+                        "kubectl version"));
+    }
+
+    private static Outcome kubelets(Cluster cluster) {
+        List<ComponentVersion> servers = apiServers(cluster);
+        return judge(
+                cluster.all(AuditedResource.NODES).toList(),
+                VersionChecks::ofKubelet,
+                (_, version) -> SkewPolicy.ofNodeAgent(version, servers.getFirst(), servers.getLast())
+                        .map(wrong -> "kubelet " + wrong),
+                "kubeadm upgrade node",
+                new Outcome.Question(
+                        "Not every kubelet reports a version. Is each at most 3 minor versions older than the API server?",
+                        NODES));
+    }
+
+    private static Outcome proxies(Cluster cluster) {
+        List<ComponentVersion> servers = apiServers(cluster);
+        Map<String, ComponentVersion> kubelets = new HashMap<>();
+        cluster.all(AuditedResource.NODES)
+                .forEach(node -> ofKubelet(node).ifPresent(version -> kubelets.put(node.name(), version)));
+        return judge(
+                ControlPlane.pods(cluster, "kube-proxy"),
+                VersionChecks::ofImage,
+                (pod, version) -> SkewPolicy.ofNodeAgent(version, servers.getFirst(), servers.getLast())
+                        .or(() -> Optional.ofNullable(kubelets.get(pod.text("/spec/nodeName")))
+                                .flatMap(kubelet -> SkewPolicy.ofProxyBeside(version, kubelet))),
+                "kubectl set image daemonset/kube-proxy -n kube-system kube-proxy=IMAGE:v" + servers.getFirst(),
+                new Outcome.Question(
+                        "If kube-proxy runs, is it at most 3 minor versions older than the API server?",
+                        "kube-proxy --version"));
+    }
+
+    private static Outcome etcd(Cluster cluster) {
+        ComponentVersion newest = apiServers(cluster).getLast();
+        return judge(
+                ControlPlane.pods(cluster, "etcd"),
+                VersionChecks::ofImage,
+                (_, version) -> SkewPolicy.ofEtcd(version, newest),
+                "kubeadm upgrade plan",
+                new Outcome.Question(
+                        "The etcd version is not visible in the cluster. Is it compatible with Kubernetes "
+                                + newest.line() + "?",
+                        "etcdctl endpoint status --cluster -w table"));
+    }
+
+    private static Outcome runtimes(Cluster cluster) {
+        Function<ClusterObject, String[]> runtime =
+                node -> node.text("/status/nodeInfo/containerRuntimeVersion").split("://", 2);
+        return judge(
+                cluster.all(AuditedResource.NODES).toList(),
+                node -> Optional.of(runtime.apply(node))
+                        .filter(parts -> parts.length == 2 && RUNTIMES.contains(parts[0]))
+                        .flatMap(parts -> ComponentVersion.of(parts[1])),
+                (node, version) -> SkewPolicy.ofRuntime(
+                        runtime.apply(node)[0], version, ofKubelet(node).orElse(cluster.version())),
+                NODES,
+                new Outcome.Question(
+                        "Not every node reports containerd or CRI-O. Does each runtime support its kubelet's version?",
+                        NODES));
+    }
+
+    private static Outcome judge(
+            List<ClusterObject> components,
+            Function<ClusterObject, Optional<ComponentVersion>> version,
+            BiFunction<ClusterObject, ComponentVersion, Optional<String>> rule,
+            String command,
+            Outcome.Question unseen) {
+        boolean seen = !components.isEmpty()
+                && components.stream().allMatch(each -> version.apply(each).isPresent());
+        String found = components.stream()
+                .flatMap(each -> version.apply(each).stream())
+                .sorted()
+                .distinct()
+                .map(ComponentVersion::toString)
+                .collect(Collectors.joining(", "));
+        return Outcome.of(
+                components.stream()
+                        .flatMap(each -> version
+                                .apply(each)
+                                .flatMap(componentVersion -> rule.apply(each, componentVersion))
+                                .map(wrong -> each.finding(wrong, command))
+                                .stream()),
+                seen ? new Outcome.Passed(found) : unseen);
+    }
+
+    /** Returns the API server versions, oldest first. */
+    private static List<ComponentVersion> apiServers(Cluster cluster) {
+        return Stream.concat(
+                        Stream.of(cluster.version()),
+                        ControlPlane.pods(cluster, "kube-apiserver").stream().flatMap(pod -> ofImage(pod).stream()))
+                .sorted()
+                .toList();
+    }
+
+    private static Optional<ComponentVersion> ofImage(ClusterObject pod) {
+        return ComponentVersion.of(
+                ImageReference.of(pod.at("/spec/containers/0")).tag());
+    }
+
+    private static Optional<ComponentVersion> ofKubelet(ClusterObject node) {
+        return ComponentVersion.of(node.text("/status/nodeInfo/kubeletVersion"));
+    }
+}

@@ -1,0 +1,105 @@
+package io.davit.admin.audit;
+
+import io.davit.model.selector.LabelSelector;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** A workload resource with its pod template, or a standalone pod. */
+record Workload(ClusterObject item, JsonNode template) {
+
+    private static final Set<String> WITH_TEMPLATE =
+            Set.of("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob");
+
+    /** Returns the workloads in all namespaces, excluding finished pods and Jobs. */
+    static Stream<Workload> all(Cluster cluster) {
+        return of(
+                cluster,
+                AuditedResource.DEPLOYMENTS,
+                AuditedResource.STATEFUL_SETS,
+                AuditedResource.DAEMON_SETS,
+                AuditedResource.CRON_JOBS,
+                AuditedResource.REPLICA_SETS,
+                AuditedResource.JOBS,
+                AuditedResource.PODS);
+    }
+
+    static Stream<Workload> judged(Cluster cluster) {
+        return all(cluster).filter(each -> cluster.judges(each.item.namespace()));
+    }
+
+    /** Returns the audited Deployments and StatefulSets that are not scaled to zero. */
+    static Stream<Workload> replicated(Cluster cluster) {
+        return of(cluster, AuditedResource.DEPLOYMENTS, AuditedResource.STATEFUL_SETS)
+                .filter(each -> cluster.judges(each.item.namespace()) && each.replicas() > 0);
+    }
+
+    static Stream<Workload> of(Cluster cluster, AuditedResource... resources) {
+        return Stream.of(resources)
+                .flatMap(cluster::all)
+                .filter(each -> !isCopy(each) && !isOver(each))
+                .map(each -> new Workload(
+                        each,
+                        switch (each.resource()) {
+                            case PODS -> each.json();
+                            case CRON_JOBS -> each.at("/spec/jobTemplate/spec/template");
+                            default -> each.at("/spec/template");
+                        }));
+    }
+
+    /** Returns whether the object was created from another workload's template. */
+    static boolean isCopy(ClusterObject clusterObject) {
+        return clusterObject
+                .each("/metadata/ownerReferences")
+                .anyMatch(owner -> owner.path("controller").asBoolean(false)
+                        && Set.of("apps/v1", "batch/v1")
+                                .contains(owner.path("apiVersion").asString(""))
+                        && WITH_TEMPLATE.contains(owner.path("kind").asString("")));
+    }
+
+    private static boolean isOver(ClusterObject clusterObject) {
+        return switch (clusterObject.resource()) {
+            case PODS -> Set.of("Succeeded", "Failed").contains(clusterObject.text("/status/phase"));
+            case JOBS ->
+                clusterObject.condition("Complete", "True").isPresent()
+                        || clusterObject.condition("Failed", "True").isPresent();
+            case REPLICA_SETS -> clusterObject.at("/spec/replicas").asInt(1) == 0;
+            default -> false;
+        };
+    }
+
+    int replicas() {
+        return item.at("/spec/replicas").asInt(1);
+    }
+
+    JsonNode pod() {
+        return template.path("spec");
+    }
+
+    /** Returns all containers, including init containers. */
+    Stream<JsonNode> containers() {
+        return Stream.concat(
+                pod().path("initContainers").valueStream(),
+                pod().path("containers").valueStream());
+    }
+
+    /** Returns whether the label selector at {@code pointer} in another object selects this workload's pods. */
+    boolean isSelectedBy(ClusterObject other, String pointer) {
+        return other.namespace().equals(item.namespace())
+                && other.at(pointer).isObject()
+                && LabelSelector.of(other.at(pointer)).matches(ClusterObject.strings(template.at("/metadata/labels")));
+    }
+
+    /** Returns a finding for each container for which {@code complaints} reports problems. */
+    Stream<Finding> ofContainers(Function<JsonNode, List<String>> complaints, Function<String, String> command) {
+        return containers().flatMap(container -> {
+            String name = container.path("name").asString("");
+            List<String> said = complaints.apply(container);
+            return said.isEmpty()
+                    ? Stream.empty()
+                    : Stream.of(item.finding("container " + name + " " + String.join(", ", said), command.apply(name)));
+        });
+    }
+}

@@ -1,0 +1,212 @@
+package io.davit.admin.client;
+
+import io.davit.apiserver.files.TextFiles;
+import io.davit.apiserver.files.UnusableFileException;
+import io.davit.operator.runtime.kubeconfig.KubeconfigContext;
+import io.davit.operator.runtime.kubeconfig.UserCredentials;
+import io.davit.pki.ClientTls;
+import io.davit.pki.Credential;
+import io.davit.pki.Pem;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A server's address and a user's credentials at one time. Those from a kubeconfig can be {@linkplain #refreshed
+ * refreshed}.
+ *
+ * @param authorities the trusted CA certificates; empty for the JDK's trust store
+ * @param insecure whether to skip server certificate verification
+ * @param token the bearer token, or empty
+ * @param namespace the context's namespace, or {@code default}
+ * @param origin null unless the configuration is from a kubeconfig
+ */
+public record ClientConfig(
+        URI server,
+        List<X509Certificate> authorities,
+        boolean insecure,
+        @Nullable Credential credential,
+        String token,
+        String namespace,
+        @Nullable Origin origin) {
+
+    /** A kubeconfig's context, and the credentials that were taken from it. */
+    public record Origin(KubeconfigContext context, UserCredentials credentials) {}
+
+    public ClientConfig {
+        authorities = List.copyOf(authorities);
+    }
+
+    public ClientConfig(
+            URI server,
+            List<X509Certificate> authorities,
+            boolean insecure,
+            @Nullable Credential credential,
+            String token,
+            String namespace) {
+        this(server, authorities, insecure, credential, token, namespace, null);
+    }
+
+    /**
+     * Reads the current context of a file that a server or a node uses. Runs no credential plugin.
+     *
+     * @throws ClientException if the file is missing, is incomplete, or has a credential plugin or impersonation
+     */
+    public static ClientConfig read(Path kubeconfig) {
+        return Kubeconfigs.forServer(kubeconfig);
+    }
+
+    /** Reads the current context of a user's file, and runs its credential plugin. */
+    public static ClientConfig readAsKubectl(Path kubeconfig) {
+        return Kubeconfigs.forUser(List.of(kubeconfig), null, "", Clock.systemUTC());
+    }
+
+    /**
+     * Returns the in-cluster configuration for the pod's service account. The token is rotated, so call this for each
+     * use.
+     *
+     * @throws ClientException if not running in a pod with a token
+     */
+    public static ClientConfig ofPod() {
+        String host = System.getenv("KUBERNETES_SERVICE_HOST");
+        if (host == null) {
+            throw new ClientException("not running in a pod: KUBERNETES_SERVICE_HOST is not set");
+        }
+        String port = System.getenv().getOrDefault("KUBERNETES_SERVICE_PORT", "443");
+        Path account = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+        Function<String, String> file = name -> TextFiles.read("the service account file", account.resolve(name))
+                .strip();
+        try {
+            return new ClientConfig(
+                    URI.create("https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port),
+                    Pem.certificates(file.apply("ca.crt").getBytes(StandardCharsets.US_ASCII)),
+                    false,
+                    null,
+                    file.apply("token"),
+                    file.apply("namespace"));
+        } catch (GeneralSecurityException | UnusableFileException e) {
+            throw new ClientException("cannot load the pod's service account credentials: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Returns the configuration with the kubeconfig's current credentials, or this one if they have not changed. May
+     * run the credential plugin.
+     */
+    public ClientConfig refreshed() {
+        if (origin == null) {
+            return this;
+        }
+        UserCredentials now = Kubeconfigs.reading(origin.context()::credentials);
+        return now.equals(origin.credentials())
+                ? this
+                : new ClientConfig(
+                        server,
+                        authorities,
+                        insecure,
+                        Kubeconfigs.certificate(now, origin.context().user()),
+                        now.token(),
+                        namespace,
+                        new Origin(origin.context(), now));
+    }
+
+    /** Returns the same server with a bearer token as the only credential. */
+    public ClientConfig withToken(String bearerToken) {
+        KubeconfigContext context = origin == null ? null : origin.context().withToken(bearerToken);
+        return new ClientConfig(
+                server,
+                authorities,
+                insecure,
+                null,
+                bearerToken,
+                namespace,
+                context == null ? null : new Origin(context, context.credentials()));
+    }
+
+    /** Reports a 401 response, so that {@link #refreshed} obtains new credentials. Does not block. */
+    public void rejected() {
+        if (origin != null) {
+            origin.context().rejected(origin.credentials());
+        }
+    }
+
+    /** Returns the headers that authenticate a request and name the identity to impersonate. */
+    public Map<String, List<String>> headers() {
+        if (origin != null) {
+            return origin.context().headers(origin.credentials());
+        }
+        return token.isEmpty() ? Map.of() : Map.of("Authorization", List.of("Bearer " + token));
+    }
+
+    public boolean impersonates() {
+        return origin != null && !origin.context().impersonation().isEmpty();
+    }
+
+    /** Returns the kubeconfig's {@code proxy-url}, or null. */
+    public @Nullable URI proxy() {
+        return origin == null ? null : origin.context().cluster().proxy();
+    }
+
+    /** Returns the kubeconfig's {@code tls-server-name}, or an empty string. */
+    public String serverName() {
+        return origin == null ? "" : origin.context().cluster().serverName();
+    }
+
+    /** Returns a context with the CAs and the client certificate, but without the {@link #serverName}. */
+    public SSLContext tls() {
+        return insecure ? ClientTls.trustingAnybody(credential) : ClientTls.trusting(authorities, credential);
+    }
+
+    /** Returns the configuration for fabric8's client. */
+    public Config fabric8() {
+        if (origin != null) {
+            return Kubeconfigs.reading(() -> origin.context().config(_ -> {}));
+        }
+        Config config = connection();
+        if (!token.isEmpty()) {
+            config.setOauthToken(token);
+        }
+        return config;
+    }
+
+    /** Returns a configuration for fabric8's client that adds none of the {@link #headers}. */
+    Config connection() {
+        ConfigBuilder builder = new ConfigBuilder(Config.empty())
+                .withMasterUrl(server.toString())
+                .withTrustCerts(insecure)
+                .withDisableHostnameVerification(insecure);
+        if (!authorities.isEmpty()) {
+            builder.withCaCertData(base64(Pem.certificates(authorities)));
+        }
+        if (credential != null) {
+            builder.withClientCertData(base64(credential.certificatePem()))
+                    .withClientKeyData(base64(credential.keyPem()))
+                    .withClientKeyAlgo(credential.key().getAlgorithm());
+        }
+        Config config = builder.build();
+        if (origin != null) {
+            origin.context().cluster().route(config);
+        }
+        return config;
+    }
+
+    private static String base64(String pem) {
+        return Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    @Override
+    public String toString() {
+        return "ClientConfig[" + server + "]";
+    }
+}

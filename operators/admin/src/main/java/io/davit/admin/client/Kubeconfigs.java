@@ -1,0 +1,150 @@
+package io.davit.admin.client;
+
+import io.davit.apiserver.webhook.WebhookUsers;
+import io.davit.operator.runtime.kubeconfig.KubeconfigCluster;
+import io.davit.operator.runtime.kubeconfig.KubeconfigContext;
+import io.davit.operator.runtime.kubeconfig.KubeconfigException;
+import io.davit.operator.runtime.kubeconfig.KubeconfigFiles;
+import io.davit.operator.runtime.kubeconfig.KubeconfigUser;
+import io.davit.operator.runtime.kubeconfig.UserCredentials;
+import io.davit.pki.Credential;
+import io.davit.pki.Pem;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Turns {@link KubeconfigFiles} into what commands and the server need. Failures are {@link ClientException}s. */
+public final class Kubeconfigs {
+
+    private Kubeconfigs() {}
+
+    /**
+     * Reads a user's files as kubectl does, and runs the credential plugin.
+     *
+     * @param context null for the current context
+     * @param as the user to impersonate instead of the kubeconfig's {@code as}, or empty
+     */
+    public static ClientConfig forUser(List<Path> files, @Nullable String context, String as, Clock clock) {
+        return reading(() -> {
+            KubeconfigFiles merged = read(files);
+            return config(merged, merged.context(context, as, clock));
+        });
+    }
+
+    /** Like {@link #forUser}, but reads no credentials and runs no credential plugin. */
+    public static ClientConfig withoutCredentials(List<Path> files, @Nullable String context, String as) {
+        return reading(() -> {
+            KubeconfigFiles merged = read(files);
+            return config(merged, merged.context(context, as, Clock.systemUTC()).withToken(""));
+        });
+    }
+
+    static ClientConfig forServer(Path file) {
+        return reading(() -> {
+            KubeconfigFiles one = read(List.of(file));
+            KubeconfigContext context = one.context(null, "", Clock.systemUTC());
+            requireNoPlugin(context.user());
+            if (!context.impersonation().isEmpty()) {
+                throw new ClientException(one + " uses impersonation (as), which is not supported here");
+            }
+            return config(one, context);
+        });
+    }
+
+    /**
+     * Returns the credentials for admission webhooks, by user name. The current context's user is also mapped to {@code
+     * *}, unless another user has that name.
+     */
+    public static Map<String, WebhookUsers.User> webhookUsers(Path file) {
+        return reading(() -> {
+            KubeconfigFiles one = read(List.of(file));
+            Map<String, WebhookUsers.User> users = new HashMap<>();
+            one.users().forEach((name, user) -> {
+                requireNoPlugin(user);
+                requireNoAuthProvider(user);
+                UserCredentials credentials = user.credentials();
+                users.put(name, new WebhookUsers.User(certificate(credentials, user), credentials.authorization()));
+            });
+            one.currentUser().map(users::get).ifPresent(current -> users.putIfAbsent("*", current));
+            return users;
+        });
+    }
+
+    private static KubeconfigFiles read(List<Path> files) {
+        if (files.stream().allMatch(Files::notExists)) {
+            throw new ClientException("the kubeconfig " + files.getFirst()
+                    + " does not exist: create one with ./davit up, or specify one with --kubeconfig");
+        }
+        return KubeconfigFiles.read(files);
+    }
+
+    private static ClientConfig config(KubeconfigFiles files, KubeconfigContext context) {
+        requireNoAuthProvider(context.user());
+        KubeconfigCluster cluster = context.cluster();
+        List<X509Certificate> authorities = authorities(cluster, files);
+        UserCredentials credentials = context.credentials();
+        return new ClientConfig(
+                cluster.server(),
+                authorities,
+                cluster.insecure(),
+                certificate(credentials, context.user()),
+                credentials.token(),
+                context.namespace().isEmpty() ? "default" : context.namespace(),
+                new ClientConfig.Origin(context, credentials));
+    }
+
+    private static void requireNoPlugin(KubeconfigUser user) {
+        if (user.hasPlugin()) {
+            throw new ClientException(
+                    user.origin()
+                            + " uses an exec credential plugin, which is not supported here: use a client certificate or a token");
+        }
+    }
+
+    private static void requireNoAuthProvider(KubeconfigUser user) {
+        if (user.hasAuthProvider()) {
+            throw new ClientException(
+                    user.origin()
+                            + " uses the deprecated auth-provider, which is not supported: use an exec credential plugin, a client certificate or a token");
+        }
+    }
+
+    private static List<X509Certificate> authorities(KubeconfigCluster cluster, KubeconfigFiles files) {
+        String pem = cluster.authorities();
+        try {
+            return pem.isEmpty() ? List.of() : Pem.certificates(pem.getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException e) {
+            throw new ClientException("the CA certificate in " + files + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    static @Nullable Credential certificate(UserCredentials credentials, KubeconfigUser user) {
+        if (credentials.certificate().isEmpty()) {
+            return null;
+        }
+        try {
+            return Credential.fromPem(
+                    credentials.certificate().getBytes(StandardCharsets.UTF_8),
+                    credentials.key().getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException e) {
+            throw new ClientException(
+                    "the client certificate in " + user.origin() + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    static <T> T reading(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (KubeconfigException e) {
+            throw new ClientException(String.valueOf(e.getMessage()), e);
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.davit.admin.client;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Sends HTTP requests to one server, without retries. */
+sealed interface Transport extends AutoCloseable permits DirectTransport, RoutedTransport {
+
+    /** How long to wait for a connection, and for the headers of a response. */
+    Duration PATIENCE = Duration.ofSeconds(30);
+
+    record Request(
+            String method,
+            URI url,
+            Map<String, List<String>> headers,
+            @Nullable Body body) {}
+
+    record Body(String contentType, String text) {}
+
+    /**
+     * @param retryAfter the {@code Retry-After} header, or an empty string
+     * @param body the caller must close it
+     */
+    record Response(int code, String retryAfter, InputStream body) {}
+
+    /** The JDK's client starts faster than fabric8's, but has no SOCKS proxies and always sends the URL's host with SNI. */
+    static Transport to(ClientConfig config) {
+        if (config.proxy() != null || !config.serverName().isEmpty()) {
+            return new RoutedTransport(config.connection());
+        }
+        return new DirectTransport(config.server().getScheme().equals("https") ? config.tls() : null);
+    }
+
+    Response send(Request request) throws IOException, InterruptedException;
+
+    @Override
+    void close();
+}

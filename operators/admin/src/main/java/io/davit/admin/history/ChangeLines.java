@@ -1,0 +1,91 @@
+package io.davit.admin.history;
+
+import io.davit.model.json.Json;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Formats field changes as text, one line per field.
+ *
+ * <p>Long values are truncated, and terminal control characters are escaped.
+ */
+public final class ChangeLines {
+
+    private static final int LONGEST = 100;
+
+    private final CharsetEncoder encoder;
+    private final String arrow;
+
+    /**
+     * @param charset the terminal's charset; characters outside it are escaped
+     */
+    public ChangeLines(Charset charset) {
+        this.encoder = charset.newEncoder();
+        this.arrow = encoder.canEncode('→') ? " → " : " -> ";
+    }
+
+    /**
+     * Returns the changed fields with their values. The result is empty if only server-maintained metadata differs.
+     *
+     * @param secret whether the object is a Secret, whose values are redacted
+     */
+    public List<String> between(ObjectNode before, ObjectNode after, boolean secret) {
+        List<FieldChange> changes = FieldDiff.between(before, after);
+        return (secret ? SecretRedaction.keep(changes) : changes)
+                .stream().map(this::line).toList();
+    }
+
+    /** Returns the changed fields without their values. */
+    public List<String> fields(ObjectNode before, ObjectNode after) {
+        return FieldDiff.between(before, after).stream()
+                .map(change -> printable(FieldPathSegment.text(change.path())))
+                .toList();
+    }
+
+    String line(FieldChange change) {
+        String values =
+                change.secret() ? "(secret) " + what(change) : shown(change.before()) + arrow + shown(change.after());
+        return printable(FieldPathSegment.text(change.path()) + ": ") + printable(values);
+    }
+
+    /** Escapes control characters and characters that the terminal's charset cannot encode. */
+    public String printable(String text) {
+        StringBuilder printable = new StringBuilder(text.length());
+        text.codePoints().forEach(point -> {
+            String character = Character.toString(point);
+            if (isPlain(point) && encoder.canEncode(character)) {
+                printable.append(character);
+            } else {
+                character.chars().forEach(unit -> printable.append(String.format("\\u%04x", unit)));
+            }
+        });
+        return printable.toString();
+    }
+
+    private static String what(FieldChange change) {
+        return change.before() == null ? "added" : change.after() == null ? "removed" : "changed";
+    }
+
+    private static String shown(@Nullable JsonNode value) {
+        if (value == null) {
+            return "<none>";
+        }
+        String text = Json.text(value);
+        return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "... (" + text.length() + " characters)";
+    }
+
+    private static boolean isPlain(int point) {
+        return switch (Character.getType(point)) {
+            case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.SURROGATE,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR -> false;
+            default -> true;
+        };
+    }
+}

@@ -1,0 +1,27 @@
+package io.davit.admin.history;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A change to one field.
+ *
+ * @param before null if the field was added
+ * @param after null if the field was removed
+ * @param secret whether the values must be redacted
+ */
+record FieldChange(
+        List<FieldPathSegment> path,
+        @Nullable JsonNode before,
+        @Nullable JsonNode after,
+        boolean secret) {
+
+    FieldChange {
+        path = List.copyOf(path);
+    }
+
+    FieldChange kept() {
+        return new FieldChange(path, before, after, true);
+    }
+}

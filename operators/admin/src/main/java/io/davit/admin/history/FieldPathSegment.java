@@ -1,0 +1,47 @@
+package io.davit.admin.history;
+
+import io.davit.model.json.Json;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
+
+/** One segment of a field path. */
+sealed interface FieldPathSegment {
+
+    /** An object field or a map key. */
+    record Member(String name) implements FieldPathSegment {
+
+        private static final Pattern PLAIN = Pattern.compile("[A-Za-z_$][A-Za-z0-9_-]*");
+
+        @Override
+        public String toString() {
+            return PLAIN.matcher(name).matches() ? "." + name : "[" + Json.quote(name) + "]";
+        }
+    }
+
+    /** A list element, identified by its key values. */
+    record Keyed(List<String> keys, ObjectNode element) implements FieldPathSegment {
+
+        @Override
+        public String toString() {
+            return keys.stream()
+                    .map(key -> key + "=" + Json.text(element.get(key)))
+                    .collect(Collectors.joining(",", "[", "]"));
+        }
+    }
+
+    /** A list element, identified by its index. */
+    record Index(int at) implements FieldPathSegment {
+
+        @Override
+        public String toString() {
+            return "[" + at + "]";
+        }
+    }
+
+    /** Formats a path, such as {@code .spec.containers[name="web"].image}. */
+    static String text(List<FieldPathSegment> path) {
+        return path.stream().map(FieldPathSegment::toString).collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,56 @@
+package io.davit.admin.history;
+
+import io.davit.storage.Store;
+import io.davit.storage.StoreException;
+import io.davit.storage.Subscription;
+import io.davit.storage.WatchListener;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/** Collects the keys written to a store between two revisions, without their values. */
+final class KeyChanges implements WatchListener {
+
+    private static final int PATIENCE_SECONDS = 20;
+
+    private final long upTo;
+    private final List<Written> found = new ArrayList<>();
+    private final CompletableFuture<List<Written>> done = new CompletableFuture<>();
+
+    record Written(String key, long revision, boolean created, boolean deleted) {}
+
+    private KeyChanges(long upTo) {
+        this.upTo = upTo;
+    }
+
+    /** Returns the writes after revision {@code after}, up to and including {@code upTo}, oldest first. */
+    static List<Written> read(Store store, String prefix, long after, long upTo) {
+        KeyChanges changes = new KeyChanges(upTo);
+        try (Subscription _ = store.watch(prefix, after, changes)) {
+            return changes.done.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+        } catch (CompletionException e) {
+            throw new StoreException("cannot read the store's history: try again", e);
+        }
+    }
+
+    @Override
+    public void changed(io.davit.storage.Change change) {
+        if (change.revision() <= upTo && !done.isDone()) {
+            found.add(new Written(change.key(), change.revision(), change.isCreate(), change.isDelete()));
+        }
+    }
+
+    @Override
+    public void progress(long revision) {
+        if (revision >= upTo) {
+            done.complete(found);
+        }
+    }
+
+    @Override
+    public void failed(StoreException cause) {
+        done.completeExceptionally(cause);
+    }
+}

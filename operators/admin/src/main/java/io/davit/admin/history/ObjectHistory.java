@@ -1,0 +1,232 @@
+package io.davit.admin.history;
+
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.ClientException;
+import io.davit.admin.client.RawApiClient;
+import io.davit.admin.client.RawApiClient.Answer;
+import io.davit.admin.history.Revision.Event;
+import io.davit.model.meta.Meta;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The revisions of one object, from the latest back to its creation or to the compaction point.
+ *
+ * <p>Each step is a single GET of the object at its own resourceVersion minus 1.
+ */
+public final class ObjectHistory implements AutoCloseable {
+
+    /** Extracts the oldest available revision from the end of a 410 Gone message. */
+    private static final Pattern OLDEST = Pattern.compile("\\((\\d+)\\)$");
+
+    private final RawApiClient api;
+    private final DiscoveredResource resource;
+    private final String namespace;
+    private final String name;
+
+    private ObjectHistory(RawApiClient api, DiscoveredResource resource, String namespace, String name) {
+        this.api = api;
+        this.resource = resource;
+        this.namespace = namespace;
+        this.name = name;
+    }
+
+    /**
+     * Resolves the resource and returns the object's history.
+     *
+     * @param resource a resource name in any form that kubectl accepts
+     * @param namespace null for the kubeconfig context's namespace
+     */
+    public static ObjectHistory of(
+            ClientConfig clientConfig, String resource, @Nullable String namespace, String name) {
+        RawApiClient api = new RawApiClient(clientConfig);
+        try {
+            return new ObjectHistory(
+                    api, Discovery.find(api, resource), namespace == null ? clientConfig.namespace() : namespace, name);
+        } catch (RuntimeException e) {
+            api.close();
+            throw e;
+        }
+    }
+
+    DiscoveredResource resource() {
+        return resource;
+    }
+
+    String namespace() {
+        return resource.namespaced() ? namespace : "";
+    }
+
+    String name() {
+        return name;
+    }
+
+    /**
+     * Emits the revisions, newest first.
+     *
+     * @param at the revision to start from; 0 for the latest
+     * @param limit the maximum number of revisions; 0 for all
+     * @return true if the walk reached the object's creation or the limit, false if it reached compacted history
+     */
+    boolean tell(long at, int limit, Consumer<Revision> to) {
+        int left = limit == 0 ? Integer.MAX_VALUE : limit;
+        ObjectNode state = at == 0 ? newest() : stateAt(at);
+        if (state == null) {
+            Deletion deletion = deletion();
+            to.accept(deletion.revision());
+            left--;
+            state = deletion.last();
+        }
+        while (left-- > 0) {
+            Past past = before(state);
+            to.accept(revision(state, past));
+            switch (past) {
+                case Past.None none -> {
+                    return true;
+                }
+                case Past.Forgotten forgotten -> {
+                    return false;
+                }
+                case Past.State before -> state = before.object();
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void close() {
+        api.close();
+    }
+
+    /** The result of looking up the previous revision. */
+    private sealed interface Past {
+
+        record State(ObjectNode object) implements Past {}
+
+        record None() implements Past {}
+
+        record Forgotten() implements Past {}
+    }
+
+    private record Deletion(Revision revision, ObjectNode last) {}
+
+    private Revision revision(ObjectNode state, Past past) {
+        ObjectNode before = past instanceof Past.State known ? known.object() : null;
+        List<FieldChange> changes = before == null ? List.of() : changes(before, state);
+        Author author = Author.of(before, state, changes);
+        Event event = switch (past) {
+            case Past.State known -> Event.CHANGED;
+            case Past.None none -> Event.CREATED;
+            case Past.Forgotten forgotten -> Event.OLDEST_KEPT;
+        };
+        String time = event == Event.CREATED ? Meta.of(state).creationTimestamp() : author == null ? "" : author.time();
+        String notBefore = time.isEmpty() ? Author.lastTime(before == null ? state : before) : "";
+        return new Revision(revision(state), event, time, notBefore, author, changes);
+    }
+
+    private List<FieldChange> changes(ObjectNode before, ObjectNode after) {
+        List<FieldChange> changes = FieldDiff.between(before, after);
+        return resource.isSecret() ? SecretRedaction.keep(changes) : changes;
+    }
+
+    private Past before(ObjectNode state) {
+        long revision = revision(state);
+        if (revision <= 1) {
+            return new Past.None();
+        }
+        Answer answer = api.get(exactly(revision - 1));
+        return switch (answer.code()) {
+            case 404 -> new Past.None();
+            case 410 -> new Past.Forgotten();
+            case 200 -> {
+                if (revision(answer.body()) >= revision) {
+                    throw new ClientException(
+                            api.server()
+                                    + " cannot show the past revisions of a single object: it returned the latest state (Davit supports this)");
+                }
+                yield new Past.State(answer.body());
+            }
+            default -> throw new ClientException(answer.message());
+        };
+    }
+
+    /** Returns the current object, or null if it does not exist. */
+    private @Nullable ObjectNode newest() {
+        Answer answer = api.get(resource.path(namespace, name));
+        if (!answer.ok() && answer.code() != 404) {
+            throw new ClientException(answer.message());
+        }
+        return answer.ok() ? answer.body() : null;
+    }
+
+    private ObjectNode stateAt(long revision) {
+        Answer answer = api.get(exactly(revision));
+        if (answer.code() == 404) {
+            throw new ClientException(what() + " did not exist at resourceVersion " + revision);
+        }
+        if (answer.code() == 410) {
+            throw new ClientException("resourceVersion " + revision + " has been compacted" + oldest(answer));
+        }
+        if (answer.code() == 504) {
+            throw new ClientException("resourceVersion " + revision + " is in the future");
+        }
+        if (!answer.ok()) {
+            throw new ClientException(answer.message());
+        }
+        if (revision(answer.body()) > revision) {
+            throw new ClientException(
+                    api.server()
+                            + " cannot show the past revisions of a single object: it returned the latest state (Davit supports this)");
+        }
+        return answer.body();
+    }
+
+    /** Finds the object's most recent deletion by watching from the oldest available revision. */
+    private Deletion deletion() {
+        Answer answer = api.get(exactly(1));
+        Matcher oldest = OLDEST.matcher(answer.message());
+        long from = answer.code() == 410 && oldest.find() ? Math.max(1, Long.parseLong(oldest.group(1)) - 1) : 1;
+        ObjectNode gone = null;
+        for (JsonNode event : api.stream(resource.path(namespace) + "?watch=true&timeoutSeconds=1&resourceVersion="
+                + from + "&fieldSelector=metadata.name%3D" + DiscoveredResource.segment(name))) {
+            if (event.path("type").asString("").equals("DELETED")
+                    && event.path("object") instanceof ObjectNode object) {
+                gone = object;
+            }
+        }
+        if (gone == null) {
+            throw new ClientException(what() + " not found, now or in the retained history");
+        }
+        long revision = revision(gone);
+        ObjectNode last = stateAt(revision - 1);
+        String time = Meta.of(last).deletionTimestamp();
+        String notBefore = time.isEmpty() ? Author.lastTime(last) : "";
+        return new Deletion(new Revision(revision, Event.DELETED, time, notBefore, null, List.of()), last);
+    }
+
+    private String exactly(long revision) {
+        return resource.path(namespace, name) + "?resourceVersion=" + revision + "&resourceVersionMatch=Exact";
+    }
+
+    private String what() {
+        return resource.qualified() + " \"" + name + "\"" + (resource.namespaced() ? " in " + namespace : "");
+    }
+
+    private static String oldest(Answer expired) {
+        Matcher oldest = OLDEST.matcher(expired.message());
+        return oldest.find() ? ": the oldest available is " + oldest.group(1) : "";
+    }
+
+    private static long revision(ObjectNode object) {
+        try {
+            return Long.parseLong(Meta.of(object).resourceVersion());
+        } catch (NumberFormatException e) {
+            throw new ClientException("cannot read the history: the server's resourceVersion is not a number", e);
+        }
+    }
+}

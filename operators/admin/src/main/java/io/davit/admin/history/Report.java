@@ -1,0 +1,12 @@
+package io.davit.admin.history;
+
+import java.util.function.Consumer;
+
+/** Renders a stream of revisions. */
+interface Report extends Consumer<Revision> {
+
+    /**
+     * @param whole false if older revisions have been compacted
+     */
+    void end(boolean whole);
+}

@@ -1,0 +1,85 @@
+package io.davit.admin.history;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Redacts Secret values in a diff, while still showing which keys changed. */
+final class SecretRedaction {
+
+    private static final Set<String> SECRET = Set.of("data", "stringData");
+    private static final String APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+
+    private SecretRedaction() {}
+
+    static List<FieldChange> keep(List<FieldChange> changes) {
+        List<FieldChange> kept = new ArrayList<>();
+        for (FieldChange change : changes) {
+            String root = name(change.path(), 0);
+            if (SECRET.contains(root)) {
+                eachKey(change, kept);
+            } else if (root.equals("metadata") && name(change.path(), 1).equals("annotations")) {
+                annotations(change, kept);
+            } else {
+                kept.add(change);
+            }
+        }
+        return kept;
+    }
+
+    /** Splits an added or removed data map into one change per key. */
+    private static void eachKey(FieldChange change, List<FieldChange> to) {
+        if (change.path().size() > 1 || !(isMap(change.before()) && isMap(change.after()))) {
+            to.add(change.kept());
+            return;
+        }
+        for (FieldChange each : members(change)) {
+            to.add(each.kept());
+        }
+    }
+
+    /** The last-applied-configuration annotation also contains the data. */
+    private static void annotations(FieldChange change, List<FieldChange> to) {
+        List<FieldChange> each = change.path().size() == 2 && isMap(change.before()) && isMap(change.after())
+                ? members(change)
+                : List.of(change);
+        for (FieldChange one : each) {
+            String name = name(one.path(), 2);
+            to.add(name.equals(APPLIED) || name.isEmpty() ? one.kept() : one);
+        }
+    }
+
+    private static List<FieldChange> members(FieldChange change) {
+        Set<String> names = new LinkedHashSet<>();
+        for (JsonNode side : new JsonNode[] {orEmpty(change.before()), orEmpty(change.after())}) {
+            names.addAll(side.propertyNames());
+        }
+        List<FieldChange> members = new ArrayList<>();
+        for (String name : names) {
+            List<FieldPathSegment> path = new ArrayList<>(change.path());
+            path.add(new FieldPathSegment.Member(name));
+            members.add(new FieldChange(
+                    path,
+                    orEmpty(change.before()).get(name),
+                    orEmpty(change.after()).get(name),
+                    false));
+        }
+        return members;
+    }
+
+    private static boolean isMap(@Nullable JsonNode node) {
+        return node == null || node instanceof ObjectNode;
+    }
+
+    private static JsonNode orEmpty(@Nullable JsonNode node) {
+        return node == null ? io.davit.model.json.Json.object() : node;
+    }
+
+    private static String name(List<FieldPathSegment> path, int at) {
+        return path.size() > at && path.get(at) instanceof FieldPathSegment.Member member ? member.name() : "";
+    }
+}

@@ -1,0 +1,79 @@
+package io.davit.admin.history;
+
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+
+/** Renders a history as text: one line per revision, followed by one line per changed field. */
+final class TextReport implements Report {
+
+    private final ObjectHistory history;
+    private final PrintWriter out;
+    private final ChangeLines lines;
+    private boolean begun;
+
+    TextReport(ObjectHistory history, PrintWriter out, Charset charset) {
+        this.history = history;
+        this.out = out;
+        this.lines = new ChangeLines(charset);
+    }
+
+    @Override
+    public void accept(Revision revision) {
+        if (!begun) {
+            begun = true;
+            String namespace = history.namespace();
+            out.println(lines.printable(history.resource().qualified() + "/" + history.name()
+                    + (namespace.isEmpty() ? "" : " in " + namespace)));
+        }
+        out.println();
+        out.println(lines.printable(head(revision)));
+        switch (revision.event()) {
+            case CREATED -> out.println("  created");
+            case DELETED -> out.println("  deleted");
+            case OLDEST_KEPT -> out.println("  (changes unknown: the previous revision has been compacted)");
+            case CHANGED -> changes(revision);
+        }
+        out.flush();
+    }
+
+    @Override
+    public void end(boolean whole) {
+        if (!whole) {
+            out.println();
+            out.println("Older revisions have been compacted.");
+        }
+    }
+
+    private void changes(Revision revision) {
+        if (revision.changes().isEmpty()) {
+            out.println("  (only field ownership changed)");
+        }
+        for (FieldChange change : revision.changes()) {
+            out.println("  " + lines.line(change));
+        }
+    }
+
+    private static String head(Revision revision) {
+        return revision.resourceVersion() + "  " + when(revision) + who(revision);
+    }
+
+    private static String when(Revision revision) {
+        return !revision.time().isEmpty()
+                ? revision.time()
+                : revision.notBefore().isEmpty() ? "(time unknown)" : revision.notBefore() + " or later";
+    }
+
+    /** Returns the manager to display. The API does not record who deleted an object. */
+    private static String who(Revision revision) {
+        Author author = revision.author();
+        if (author != null) {
+            return "  " + who(author);
+        }
+        return revision.event() == Revision.Event.DELETED ? "" : "  (manager not recorded)";
+    }
+
+    private static String who(Author author) {
+        String subresource = author.subresource().isEmpty() ? "" : " of " + author.subresource();
+        return author.manager() + " (" + author.operation() + subresource + ")";
+    }
+}

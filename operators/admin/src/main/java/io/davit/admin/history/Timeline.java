@@ -1,0 +1,259 @@
+package io.davit.admin.history;
+
+import io.davit.admin.history.KeyChanges.Written;
+import io.davit.apiserver.request.Query;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.rbac.Action;
+import io.davit.registry.Registry;
+import io.davit.registry.request.Caller;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.resource.StoredResource;
+import io.davit.registry.write.RevisionAuthors;
+import io.davit.storage.CompactedException;
+import io.davit.storage.Store;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Serves the console's timeline from the in-process server's retained revisions: what changed, when, and by whom. */
+public final class Timeline {
+
+    private static final String ALL_KEYS = "/registry/";
+    private static final int PAGE = 100;
+    private static final int FIELDS = 4;
+
+    /** The size of the first revision window that a request scans. Later windows grow. */
+    private static final int FIRST_WINDOW = 1_000;
+
+    private static final int LAST_WINDOW = 64_000;
+
+    /** A revision without a timestamp inherits that of a revision at most this far before it. */
+    private static final int NEARBY = 100;
+
+    /** Leases are renewed every few seconds, so they are only shown on explicit request. */
+    private static final String LEASES = "leases.coordination.k8s.io";
+
+    /** The user name prefixes of controllers, service accounts and bundled operators. */
+    private static final List<String> PROGRAMS = List.of("system:", "davit-");
+
+    private static final String EVENTS = "events";
+    private static final String SECRETS = "secrets";
+
+    private final Registry registry;
+    private final Store store;
+    private final TreeMap<String, StoredResource> byPrefix = new TreeMap<>();
+    private final Map<Action, Boolean> allowed = new HashMap<>();
+    private final ChangeLines lines = new ChangeLines(StandardCharsets.UTF_8);
+
+    /** Creates a timeline for a single request. */
+    public Timeline(Registry registry) {
+        this.registry = registry;
+        this.store = registry.store();
+        registry.catalog().all().stream()
+                .map(ServedVersion::stored)
+                .forEach(stored -> byPrefix.put(stored.prefix(), stored));
+    }
+
+    /**
+     * The request's filter. Empty components match everything.
+     *
+     * @param resource a qualified resource name, such as {@code deployments.apps}
+     * @param people whether to exclude writes by controllers and service accounts
+     */
+    private record Wanted(String namespace, String resource, String name, boolean people) {}
+
+    private record Place(StoredResource stored, String resource, String namespace, String name) {}
+
+    /**
+     * Returns the {@code oldest} and {@code newest} readable revisions, and the {@code time} of revision {@code at} if
+     * known.
+     */
+    public JsonNode revisions(Query query) {
+        ObjectNode answer =
+                Json.object().put("oldest", store.compactedRevision() + 1).put("newest", store.revision());
+        long at = revision(query, "at", 0);
+        LongStream.range(0, NEARBY)
+                .mapToObj(back -> registry.authors().of(at - back))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .ifPresent(write -> answer.put("time", write.time().toString()));
+        return answer;
+    }
+
+    /**
+     * Returns the changes after revision {@code from} up to {@code to}, newest first, for objects that the caller may
+     * read. If there may be older changes, {@code next} is the {@code to} value for the next page.
+     */
+    public JsonNode changes(Query query, Caller caller) {
+        Wanted wanted = new Wanted(
+                query.first("namespace"), query.first("resource"), query.first("name"), query.flag("people"));
+        long from = Math.max(revision(query, "from", 0), store.compactedRevision());
+        long to = Math.min(revision(query, "to", Long.MAX_VALUE), store.revision());
+        ObjectNode answer = Json.object().put("to", to);
+        ArrayNode items = answer.putArray("items");
+        try {
+            for (int window = FIRST_WINDOW; to > from && window <= LAST_WINDOW && items.size() < PAGE; window *= 4) {
+                to = fill(items, wanted, caller, Math.max(from, to - window), to);
+            }
+        } catch (CompactedException meanwhile) {
+            return answer;
+        }
+        return to > from ? answer.put("next", to) : answer;
+    }
+
+    /** Adds changes until the page is full, and returns the newest revision not yet scanned. */
+    private long fill(ArrayNode items, Wanted wanted, Caller caller, long after, long upTo) {
+        for (Written written :
+                KeyChanges.read(store, prefix(wanted), after, upTo).reversed()) {
+            if (items.size() == PAGE) {
+                return written.revision();
+            }
+            Place place = place(written.key());
+            if (place != null && matches(wanted, place, written) && mayRead(caller, wanted, place)) {
+                items.add(describe(place, written));
+            }
+        }
+        return after;
+    }
+
+    private String prefix(Wanted wanted) {
+        return byPrefix.values().stream()
+                .filter(stored -> nameOf(stored).equals(wanted.resource()))
+                .map(stored -> stored.under(wanted.namespace()))
+                .findFirst()
+                .orElse(ALL_KEYS);
+    }
+
+    /** Resolves a storage key, or returns null if it does not belong to a served resource. */
+    private @Nullable Place place(String key) {
+        Map.Entry<String, StoredResource> found = byPrefix.floorEntry(key);
+        if (found == null || !key.startsWith(found.getKey())) {
+            return null;
+        }
+        StoredResource stored = found.getValue();
+        String namespace = stored.namespaceOf(key);
+        return new Place(
+                stored,
+                nameOf(stored),
+                namespace,
+                key.substring(stored.under(namespace).length()));
+    }
+
+    private boolean matches(Wanted wanted, Place place, Written written) {
+        boolean isTheNamespace =
+                place.resource().equals("namespaces") && place.name().equals(wanted.namespace());
+        boolean isNoise = place.resource().equals(LEASES) || (place.resource().equals(EVENTS) && !written.created());
+        return (wanted.namespace().isEmpty() || wanted.namespace().equals(place.namespace()) || isTheNamespace)
+                && (wanted.resource().isEmpty() ? !isNoise : wanted.resource().equals(place.resource()))
+                && (wanted.name().isEmpty() || wanted.name().equals(place.name()))
+                && (!wanted.people() || isByPerson(written));
+    }
+
+    private boolean isByPerson(Written written) {
+        return registry.authors()
+                .of(written.revision())
+                .filter(write -> PROGRAMS.stream().noneMatch(write.user()::startsWith))
+                .isPresent();
+    }
+
+    /**
+     * Requires the permission needed to read the same data directly: {@code get} for a single object, otherwise {@code
+     * list}.
+     */
+    private boolean mayRead(Caller caller, Wanted wanted, Place place) {
+        Action action = new Action.OnResource(
+                wanted.name().isEmpty() ? "list" : "get",
+                place.stored().resource().group(),
+                place.stored().resource().resource(),
+                "",
+                place.namespace(),
+                wanted.name());
+        return allowed.computeIfAbsent(
+                action, _ -> registry.authorizer().decide(caller, action).allowed());
+    }
+
+    private ObjectNode describe(Place place, Written written) {
+        ObjectNode before = written.created() ? null : state(place, written.key(), written.revision() - 1);
+        ObjectNode after = written.deleted() ? null : state(place, written.key(), written.revision());
+        ObjectNode item = Json.object()
+                .put("revision", written.revision())
+                .put("verb", verb(written, before, after))
+                .put("resource", place.resource())
+                .put("namespace", place.namespace())
+                .put("name", place.name());
+        if (after != null) {
+            describeState(item, place, before, after);
+        }
+        registry.authors().of(written.revision()).ifPresent(write -> describeAuthor(item, write));
+        return item;
+    }
+
+    private void describeState(ObjectNode item, Place place, @Nullable ObjectNode before, ObjectNode after) {
+        List<FieldChange> changes = before == null ? List.of() : FieldDiff.between(before, after);
+        Author author = Author.of(before, after, changes);
+        if (author != null) {
+            item.put("manager", author.manager()).put("time", author.time());
+        }
+        List<FieldChange> shown = place.resource().equals(SECRETS) ? SecretRedaction.keep(changes) : changes;
+        shown.stream().limit(FIELDS).map(lines::line).forEach(item.putArray("fields")::add);
+        item.put("moreFields", Math.max(0, shown.size() - FIELDS));
+        if (place.resource().equals(EVENTS)) {
+            item.set("event", after.retain(Set.of("type", "reason", "message", "involvedObject")));
+        }
+    }
+
+    private static void describeAuthor(ObjectNode item, RevisionAuthors.Write write) {
+        item.put("user", write.user()).put("time", write.time().toString());
+    }
+
+    /** A graceful deletion takes two writes, and the first one identifies who requested it. */
+    private static String verb(Written written, @Nullable ObjectNode before, @Nullable ObjectNode after) {
+        if (written.created() || written.deleted()) {
+            return written.created() ? "created" : "deleted";
+        }
+        boolean begins = before != null
+                && after != null
+                && !Meta.of(before).isTerminating()
+                && Meta.of(after).isTerminating();
+        return begins ? "terminating" : "changed";
+    }
+
+    /** Returns the object at a revision, or null if it was compacted or cannot be decrypted. */
+    private static @Nullable ObjectNode state(Place place, String key, long revision) {
+        try {
+            return place.stored()
+                    .store()
+                    .get(key, revision)
+                    .filter(entry -> entry.unreadable() == null)
+                    .map(entry -> Json.parseObject(entry.value()))
+                    .orElse(null);
+        } catch (CompactedException e) {
+            return null;
+        }
+    }
+
+    private static String nameOf(StoredResource stored) {
+        String group = stored.resource().group();
+        return stored.resource().resource() + (group.isEmpty() ? "" : "." + group);
+    }
+
+    private static long revision(Query query, String parameter, long otherwise) {
+        String text = query.first(parameter);
+        try {
+            return text.isEmpty() ? otherwise : Math.max(0, Long.parseLong(text));
+        } catch (NumberFormatException e) {
+            throw ApiException.badRequest(parameter + " must be a revision, not " + Json.quote(text));
+        }
+    }
+}

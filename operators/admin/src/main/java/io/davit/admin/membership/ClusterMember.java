@@ -1,0 +1,251 @@
+package io.davit.admin.membership;
+
+import io.davit.pki.PkiException;
+import io.davit.storage.StoreException;
+import io.davit.storage.UnavailableException;
+import io.davit.storage.etcd.EtcdOptions;
+import io.davit.storage.etcd.membership.Membership;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A running cluster member. Supervises the local etcd process: restarts it if it exits, and stops it on close. */
+public final class ClusterMember implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
+
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+
+    /** The renewal interval. Certificates are valid for a year, and etcd reloads them on each handshake. */
+    private static final Duration RENEWAL = Duration.ofDays(30);
+
+    private static final String REMOVED =
+            "this server was removed from its cluster: to rejoin, start with an empty data directory";
+
+    private final MemberSettings settings;
+    private final MemberDirectory directory;
+    private final Consumer<String> tell;
+    private final CompletableFuture<StoreException> lost = new CompletableFuture<>();
+    private final Thread keeper = Thread.ofVirtual().name("etcd").unstarted(this::keep);
+    private final Thread renewal = Thread.ofVirtual().name("etcd-certificates").unstarted(this::renew);
+
+    private volatile EtcdProcess process;
+    private volatile boolean closed;
+
+    private ClusterMember(MemberSettings settings, MemberDirectory directory, Consumer<String> tell)
+            throws IOException {
+        this.settings = settings;
+        this.directory = directory;
+        this.tell = tell;
+        this.process = run(firstCommand());
+    }
+
+    /**
+     * Starts the member in a data directory, initializing it if necessary. Returns once etcd is serving, which requires
+     * a quorum.
+     *
+     * @param data the data directory, which no other process may use meanwhile
+     * @param tell receives progress messages for slow steps
+     * @throws ClusterException if the member cannot start
+     */
+    public static ClusterMember start(MemberSettings settings, Path data, Consumer<String> tell) {
+        MemberDirectory directory = new MemberDirectory(data);
+        if (!MemberDirectory.isOne(data)) {
+            MemberInitializer.make(settings, directory);
+        }
+        directory.makeCertificates(settings.hosts());
+        ClusterMember member;
+        try {
+            member = new ClusterMember(settings, directory, tell);
+        } catch (IOException e) {
+            throw new ClusterException("cannot start etcd: " + e.getMessage(), e);
+        }
+        try {
+            member.awaitVote();
+            member.keeper.start();
+            member.renewal.start();
+            return member;
+        } catch (RuntimeException e) {
+            member.close();
+            throw e;
+        }
+    }
+
+    /** Returns the etcd connection settings for the local API server. */
+    public EtcdOptions etcd() {
+        return directory.etcdHere();
+    }
+
+    /**
+     * Returns whether this is a new cluster that still has to import the objects from the data directory's embedded
+     * store.
+     */
+    public boolean isImportPending() {
+        return directory.isImportPending();
+    }
+
+    /** Records that the import has finished. */
+    public void finishImport() {
+        directory.finishImport();
+    }
+
+    /** Registers a callback for when the running member fails permanently. */
+    public void whenLost(Consumer<StoreException> then) {
+        var _ = lost.thenAccept(then);
+    }
+
+    private EtcdCommandLine commandLine() {
+        return new EtcdCommandLine(settings.etcd(), directory.member(), settings.bind(), directory);
+    }
+
+    private List<String> firstCommand() throws IOException {
+        if (directory.isImportPending()) {
+            EtcdProcess.endLeftover(commandLine().data(), directory.home());
+            forget(commandLine().dataDirectory());
+        }
+        if (Files.exists(commandLine().dataDirectory().resolve("member"))) {
+            return settings.alone() ? commandLine().alone() : commandLine().again();
+        }
+        MemberFile member = directory.member();
+        if (!member.hasJoined()) {
+            return commandLine().first(UUID.randomUUID().toString());
+        }
+        try (Membership others = Membership.of(directory.etcdAt(member.others()))) {
+            LearnerJoin learnerJoin = new LearnerJoin(others, member.peer(), directory::answers);
+            if (!settings.replaced().isEmpty()) {
+                learnerJoin.replace(settings.replaced());
+            }
+            Optional<String> conflict = learnerJoin.conflict();
+            if (conflict.isPresent()) {
+                MemberFile.delete(directory.home()); // the next start chooses another address
+                throw new ClusterException(conflict.get());
+            }
+            learnerJoin.add(tell);
+            String name = learnerJoin.name(member.name());
+            member.named(name).write(directory.home());
+            return commandLine().joining(learnerJoin.initialCluster(name));
+        }
+    }
+
+    /** Deletes the data left by an unfinished import. */
+    private static void forget(Path data) throws IOException {
+        if (Files.exists(data)) {
+            try (Stream<Path> files = Files.walk(data)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    private EtcdProcess run(List<String> command) throws IOException {
+        return EtcdProcess.start(command, commandLine().data(), directory.home());
+    }
+
+    private void awaitVote() {
+        try (Membership here = Membership.of(etcd())) {
+            if (!awaitAnswer(here)) {
+                return;
+            }
+        }
+        try (Membership others =
+                Membership.of(directory.etcdAt(directory.member().others()))) {
+            new LearnerJoin(others, directory.member().peer(), directory::answers).promote(this::requireRunning, tell);
+        }
+    }
+
+    /** Waits until etcd responds, and returns whether this member is still a learner. */
+    private boolean awaitAnswer(Membership here) {
+        boolean told = false;
+        while (true) {
+            requireRunning();
+            try {
+                return here.isLearner();
+            } catch (UnavailableException e) {
+                if (!told) {
+                    tell.accept("Waiting for etcd quorum: more than half of the cluster's servers must be running");
+                    told = true;
+                }
+            }
+        }
+    }
+
+    private void requireRunning() {
+        if (!process.isAlive()) {
+            EtcdLog log = process.log();
+            throw new ClusterException(
+                    log.saysRemoved() ? REMOVED : "etcd exited: " + log.reason() + " (see " + log.file() + ")");
+        }
+    }
+
+    private void keep() {
+        Duration pause = SHORTEST_PAUSE;
+        try {
+            while (true) {
+                long began = System.nanoTime();
+                process.await();
+                if (closed) {
+                    return;
+                }
+                if (process.log().saysRemoved()) {
+                    lost.complete(new StoreException(REMOVED));
+                    return;
+                }
+                boolean lasted = System.nanoTime() - began > LONGEST_PAUSE.toNanos();
+                pause = lasted ? SHORTEST_PAUSE : pause.multipliedBy(2);
+                pause = pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause;
+                LOG.warn(
+                        "etcd exited; restarting it in {} s: {}",
+                        pause.toSeconds(),
+                        process.log().reason());
+                Thread.sleep(pause);
+                startAgain();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized void startAgain() {
+        if (closed) {
+            return;
+        }
+        try {
+            process = run(commandLine().again());
+        } catch (IOException e) {
+            LOG.warn("etcd cannot be started: {}", e.getMessage());
+        }
+    }
+
+    private void renew() {
+        try {
+            while (true) {
+                Thread.sleep(RENEWAL);
+                directory.makeCertificates(settings.hosts());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (PkiException e) {
+            LOG.warn("cannot renew the etcd certificates; will retry at the next start: {}", e.getMessage());
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        keeper.interrupt();
+        renewal.interrupt();
+        process.close();
+    }
+}

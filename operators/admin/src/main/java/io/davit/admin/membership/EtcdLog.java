@@ -1,0 +1,83 @@
+package io.davit.admin.membership;
+
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/** The log output of etcd since its last start. */
+final class EtcdLog {
+
+    private static final long LONGEST = 8L << 20;
+    private static final int TAIL = 64 << 10;
+
+    private final Path file;
+    private final long start;
+
+    private EtcdLog(Path file, long start) {
+        this.file = file;
+        this.start = start;
+    }
+
+    /** Appends to the log file, or rotates it first if it is large. The previous file is kept. */
+    static EtcdLog after(Path file) throws IOException {
+        long size = Files.exists(file) ? Files.size(file) : 0;
+        if (size > LONGEST) {
+            Files.move(file, file.resolveSibling(file.getFileName() + ".old"), StandardCopyOption.REPLACE_EXISTING);
+            size = 0;
+        }
+        return new EtcdLog(file, size);
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /** Returns whether the log shows that this member was permanently removed from the cluster. */
+    boolean saysRemoved() {
+        return lines().stream().anyMatch(line -> line.contains("permanently removed"));
+    }
+
+    /** Returns the reason why etcd exited, as far as the log shows it. */
+    String reason() {
+        List<String> lines = lines();
+        for (String line : lines.reversed()) {
+            JsonNode entry = entry(line);
+            String error = entry.path("error").asString("");
+            if (!error.isEmpty()) {
+                return entry.path("msg").asString("") + ": " + error;
+            }
+        }
+        return lines.isEmpty() ? "its log is empty" : lines.getFirst();
+    }
+
+    private static JsonNode entry(String line) {
+        try {
+            return line.startsWith("{") ? Json.parse(line) : MissingNode.getInstance();
+        } catch (ApiException cutOff) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    private List<String> lines() {
+        try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
+            long from = Math.max(start, log.length() - TAIL);
+            byte[] tail = new byte[(int) Math.max(0, log.length() - from)];
+            log.seek(from);
+            log.readFully(tail);
+            return new String(tail, StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank())
+                    .toList();
+        } catch (IOException e) {
+            return List.of("its log cannot be read: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package io.davit.admin.membership;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/**
+ * An etcd child process that exits with this JVM, even if the JVM is killed.
+ *
+ * <p>An intermediate shell waits for EOF on its stdin, which the operating system closes when the JVM exits. If etcd is
+ * still orphaned, for example because the shell was killed, it is stopped before another etcd starts on the same data.
+ */
+final class EtcdProcess implements AutoCloseable {
+
+    /* Ctrl-C is for this process: it still needs etcd to say goodbye. */
+    private static final String WITH_US = """
+            trap '' INT HUP
+            exec 3<&0
+            "$@" </dev/null 3<&- >&2 &
+            etcd=$!
+            echo "$etcd"
+            { read -r _ <&3; kill "$etcd"; } >&2 &
+            wait "$etcd"
+            code=$?
+            kill "$!" 2>/dev/null
+            exit "$code"
+            """;
+
+    private static final String NUMBER = "pid";
+    private static final long PATIENCE = 15;
+
+    private final Process shell;
+    private final Optional<ProcessHandle> etcd;
+    private final EtcdLog log;
+
+    private EtcdProcess(Process shell, Optional<ProcessHandle> etcd, EtcdLog log) {
+        this.shell = shell;
+        this.etcd = etcd;
+        this.log = log;
+    }
+
+    /**
+     * @param command the etcd command line, which includes {@code data}
+     * @param data the data directory flag, which identifies the process
+     * @param home the directory for the log and the PID file
+     */
+    static EtcdProcess start(List<String> command, String data, Path home) throws IOException {
+        endLeftover(data, home);
+        List<String> line = new ArrayList<>();
+        Executables.find("setsid").ifPresent(own -> line.add(own.toString()));
+        line.addAll(List.of("sh", "-c", WITH_US, "etcd"));
+        line.addAll(command);
+        EtcdLog log = EtcdLog.after(home.resolve("etcd.log"));
+        Process shell = new ProcessBuilder(line)
+                .redirectError(ProcessBuilder.Redirect.appendTo(log.file().toFile()))
+                .start();
+        String pid = shell.inputReader().readLine();
+        if (pid == null) {
+            throw new IOException("cannot start a shell: " + log.reason());
+        }
+        Files.writeString(home.resolve(NUMBER), pid);
+        return new EtcdProcess(shell, ProcessHandle.of(Long.parseLong(pid)), log);
+    }
+
+    /** Stops an orphaned etcd that is still using the data directory. */
+    static void endLeftover(String data, Path home) throws IOException {
+        Path number = home.resolve(NUMBER);
+        if (!Files.exists(number)) {
+            return;
+        }
+        String pid = Files.readString(number).strip();
+        if (pid.matches("[0-9]{1,18}")) {
+            ProcessHandle.of(Long.parseLong(pid))
+                    .filter(process -> Stream.of(process.info().arguments().orElse(new String[0]))
+                            .anyMatch(data::equals))
+                    .ifPresent(EtcdProcess::end);
+        }
+        Files.delete(number);
+    }
+
+    private static void end(ProcessHandle process) {
+        process.destroy();
+        try {
+            process.onExit().get(PATIENCE, TimeUnit.SECONDS);
+        } catch (TimeoutException frozen) {
+            process.destroyForcibly();
+            process.onExit().join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    boolean isAlive() {
+        return shell.isAlive();
+    }
+
+    /** Waits until the process exits. */
+    void await() throws InterruptedException {
+        shell.waitFor();
+    }
+
+    EtcdLog log() {
+        return log;
+    }
+
+    /** Shuts etcd down gracefully. */
+    @Override
+    public void close() {
+        try {
+            shell.getOutputStream().close();
+            if (!shell.waitFor(PATIENCE, TimeUnit.SECONDS)) {
+                etcd.ifPresent(ProcessHandle::destroyForcibly);
+                shell.waitFor();
+            }
+        } catch (IOException e) {
+            etcd.ifPresent(ProcessHandle::destroy);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

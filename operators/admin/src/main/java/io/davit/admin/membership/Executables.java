@@ -1,0 +1,49 @@
+package io.davit.admin.membership;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Locates the executables that a cluster member needs. */
+public final class Executables {
+
+    private static final String PATH = System.getenv().getOrDefault("PATH", "");
+
+    private Executables() {}
+
+    /**
+     * Returns the path of the etcd executable.
+     *
+     * @param named the path given by the user; null to search the PATH
+     * @throws ClusterException if it is not found; the message explains how to install it
+     */
+    public static Path etcd(@Nullable Path named) {
+        if (named != null) {
+            if (!Files.isExecutable(named) || Files.isDirectory(named)) {
+                throw new ClusterException("--etcd-program: " + named + " is not an executable file");
+            }
+            return named.toAbsolutePath();
+        }
+        return find("etcd", PATH)
+                .orElseThrow(() ->
+                        new ClusterException("a cluster needs etcd, which is not on the PATH: install it with apt-get"
+                                + " install etcd-server (Debian, Ubuntu) or brew install etcd (macOS), or download it from"
+                                + " https://github.com/etcd-io/etcd/releases and specify it with --etcd-program"));
+    }
+
+    /** Searches the PATH for an executable. */
+    public static Optional<Path> find(String name) {
+        return find(name, PATH);
+    }
+
+    static Optional<Path> find(String name, String path) {
+        return Stream.of(path.split(File.pathSeparator))
+                .filter(directory -> !directory.isEmpty())
+                .map(directory -> Path.of(directory, name))
+                .filter(file -> Files.isExecutable(file) && !Files.isDirectory(file))
+                .findFirst();
+    }
+}

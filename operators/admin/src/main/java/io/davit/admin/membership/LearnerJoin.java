@@ -1,0 +1,192 @@
+package io.davit.admin.membership;
+
+import io.davit.storage.UnavailableException;
+import io.davit.storage.etcd.membership.Belonging;
+import io.davit.storage.etcd.membership.Membership;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Adds a member to an etcd cluster as a learner, and promotes it once it has caught up. A failing learner therefore
+ * cannot affect the quorum.
+ *
+ * <p>Every step is idempotent, so joining can resume after a crash.
+ */
+final class LearnerJoin {
+
+    private static final Duration PAUSE = Duration.ofMillis(300);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final Membership cluster;
+    private final URI peer;
+    private final Predicate<Belonging> isRunning;
+
+    /**
+     * @param cluster the membership API of the voting members
+     * @param peer the new member's peer URL
+     * @param isRunning tests whether a member is reachable
+     */
+    LearnerJoin(Membership cluster, URI peer, Predicate<Belonging> isRunning) {
+        this.cluster = cluster;
+        this.peer = peer;
+        this.isRunning = isRunning;
+    }
+
+    /** Removes a lost member. */
+    void replace(String name) {
+        List<Belonging> all = cluster.list();
+        Belonging lost = all.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new ClusterException("--replace: the cluster has no member \"" + name
+                        + "\" (members: " + names(all) + "); if it was already removed, omit --replace"));
+        if (isRunning.test(lost)) {
+            throw new ClusterException("--replace: " + name + " is running: stop it first, or omit --replace");
+        }
+        cluster.remove(lost.id());
+    }
+
+    /** Returns why the new member cannot use its peer address, if there is a conflict. */
+    Optional<String> conflict() {
+        return find().filter(Belonging::hasStarted).flatMap(before -> {
+            if (isRunning.test(before)) {
+                return Optional.of("the address " + peer.getHost() + " belongs to " + before.name()
+                        + ": specify this machine's address with --advertise-address");
+            }
+            return before.learner()
+                    ? Optional.empty()
+                    : Optional.of(peer.getRawAuthority() + " is the address of " + before.name()
+                            + ", which is unreachable: start it, or pass --replace " + before.name()
+                            + " if it is lost");
+        });
+    }
+
+    /**
+     * Adds the new member as a learner, unless it was already added. An earlier learner at the same address is assumed
+     * to have lost its data.
+     */
+    void add(Consumer<String> tell) {
+        Optional<Belonging> before = find();
+        if (before.isPresent()) {
+            if (!before.get().hasStarted()) {
+                return;
+            }
+            cluster.remove(before.get().id());
+        }
+        await(
+                () -> cluster.addLearner(peer),
+                PATIENCE,
+                () -> tell.accept("Waiting for the cluster to accept a new member"),
+                this::hindrance);
+    }
+
+    /**
+     * Explains why the member cannot be added: etcd accepts one learner at a time, and none while a voting member is
+     * unreachable.
+     */
+    String hindrance() {
+        List<Belonging> all = cluster.list();
+        String learners = all.stream()
+                .filter(Belonging::learner)
+                .map(each -> each.hasStarted() ? each.name() : Long.toHexString(each.id()))
+                .collect(Collectors.joining(" or "));
+        if (!learners.isEmpty()) {
+            return "another server has not finished joining: restart it, or remove it with ./davit member" + " remove "
+                    + learners;
+        }
+        String away = all.stream()
+                .filter(each -> !isRunning.test(each))
+                .map(Belonging::name)
+                .collect(Collectors.joining(" and "));
+        return away.isEmpty()
+                ? "the cluster cannot accept a new member right now: try again"
+                : "no server can join while a member is unreachable: start " + away
+                        + ", or remove lost members with ./davit member remove";
+    }
+
+    /** Returns a unique member name based on the preferred one. */
+    String name(String wished) {
+        Set<String> taken = cluster.list().stream()
+                .filter(each -> !each.peer().equals(peer))
+                .map(Belonging::name)
+                .collect(Collectors.toSet());
+        String name = wished;
+        for (int number = 2; taken.contains(name); number++) {
+            name = wished + "-" + number;
+        }
+        return name;
+    }
+
+    /** Returns all members in the format of etcd's {@code --initial-cluster} flag. */
+    String initialCluster(String own) {
+        return cluster.list().stream()
+                .map(each -> (each.peer().equals(peer) ? own : nameOf(each)) + "=" + each.peer())
+                .collect(Collectors.joining(","));
+    }
+
+    private static String nameOf(Belonging member) {
+        return member.hasStarted() ? member.name() : "not-started-" + Long.toHexString(member.id());
+    }
+
+    /** Promotes the learner to a voting member as soon as it has caught up. */
+    void promote(Runnable requireRunning, Consumer<String> tell) {
+        long id = find().orElseThrow(
+                        () -> new ClusterException(
+                                "this server was removed from its cluster before it finished joining: delete its data directory and join again"))
+                .id();
+        await(
+                () -> {
+                    requireRunning.run();
+                    return cluster.promote(id);
+                },
+                Duration.ofDays(1),
+                () -> tell.accept("Replicating data from the other servers"),
+                () -> "the new member is not catching up with the others");
+    }
+
+    private Optional<Belonging> find() {
+        return cluster.list().stream().filter(each -> each.peer().equals(peer)).findFirst();
+    }
+
+    private static void await(BooleanSupplier done, Duration patience, Runnable waiting, Supplier<String> late) {
+        long began = System.nanoTime();
+        boolean told = false;
+        while (!isDone(done)) {
+            long waited = System.nanoTime() - began;
+            if (waited > patience.toNanos()) {
+                throw new ClusterException(late.get());
+            }
+            if (!told && waited > Duration.ofSeconds(3).toNanos()) {
+                waiting.run();
+                told = true;
+            }
+            try {
+                Thread.sleep(PAUSE);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new ClusterException("interrupted", e);
+            }
+        }
+    }
+
+    /** etcd rejects membership changes for a few seconds after the previous one. */
+    private static boolean isDone(BooleanSupplier done) {
+        try {
+            return done.getAsBoolean();
+        } catch (UnavailableException e) {
+            return false;
+        }
+    }
+
+    private static String names(List<Belonging> members) {
+        return members.stream().map(LearnerJoin::nameOf).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,152 @@
+package io.davit.admin.membership;
+
+import io.davit.admin.client.ClientConfig;
+import io.davit.pki.CertificateDirectory;
+import io.davit.pki.CommonFiles;
+import io.davit.pki.HostNames;
+import io.davit.storage.UnavailableException;
+import io.davit.storage.etcd.EtcdOptions;
+import io.davit.storage.etcd.membership.Belonging;
+import io.davit.storage.etcd.membership.Membership;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Clock;
+import java.util.List;
+
+/**
+ * The data directory of a cluster member.
+ *
+ * @param data the {@code --data} directory of {@code davit up}
+ */
+public record MemberDirectory(Path data) {
+
+    /** Returns whether the directory belongs to a cluster member. */
+    public static boolean isOne(Path data) {
+        return MemberFile.isIn(new MemberDirectory(data).home());
+    }
+
+    Path home() {
+        return data.resolve("etcd");
+    }
+
+    Path certificates() {
+        return data.resolve("pki");
+    }
+
+    MemberFile member() {
+        return MemberFile.read(home());
+    }
+
+    /** Returns the IP address at which the other members reach this one. */
+    public InetAddress address() {
+        return InetAddress.ofLiteral(member().peer().getHost().replaceAll("[\\[\\]]", ""));
+    }
+
+    /** Generates the etcd certificates, renewing any that exist. */
+    void makeCertificates(HostNames hosts) {
+        CertificateDirectory.open(certificates(), Clock.systemUTC()).makeForEtcd(hosts);
+    }
+
+    /** Returns whether the directory contains the embedded store of a standalone server. */
+    boolean hasStore() {
+        return Files.exists(store());
+    }
+
+    private Path store() {
+        return data.resolve("store");
+    }
+
+    /** Records that the embedded store still has to be imported into the cluster. */
+    void markImportPending() {
+        try {
+            Files.createDirectories(home());
+            Files.writeString(bringing(), "");
+        } catch (IOException e) {
+            throw new ClusterException("cannot write " + bringing() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private Path bringing() {
+        return home().resolve("copying");
+    }
+
+    /** Returns whether the embedded store still has to be imported. */
+    boolean isImportPending() {
+        return Files.exists(bringing());
+    }
+
+    /** Records that the import has finished. The embedded store is moved aside, not deleted. */
+    void finishImport() {
+        Path kept = data.resolve("store-before-cluster");
+        try {
+            Files.delete(bringing());
+            Files.move(store(), kept, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new ClusterException("cannot move " + store() + " to " + kept + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the settings for connecting to the given etcd members. */
+    EtcdOptions etcdAt(List<URI> members) {
+        Path pki = certificates();
+        return new EtcdOptions(
+                members,
+                pki.resolve("etcd/ca.crt"),
+                pki.resolve("apiserver-etcd-client.crt"),
+                pki.resolve("apiserver-etcd-client.key"),
+                EtcdOptions.DEFAULT_PREFIX);
+    }
+
+    /** Returns the settings for the local API server, which only connects to its own etcd member. */
+    EtcdOptions etcdHere() {
+        URI client = member().client();
+        boolean six = client.getHost().equals("[::1]");
+        return etcdAt(List.of(MemberSettings.url(six ? "::1" : "127.0.0.1", client.getPort())));
+    }
+
+    /** Returns the cluster membership as seen by the local member, which must be running. */
+    public Membership membership() {
+        if (!isOne(data)) {
+            throw new ClusterException(
+                    data
+                            + " is not the data directory of a cluster member: create one with ./davit up --cluster, or specify another with --data");
+        }
+        return Membership.of(etcdHere());
+    }
+
+    /**
+     * Creates temporary join credentials for another machine. The local server must be running.
+     *
+     * @param kubeconfig the admin kubeconfig
+     */
+    public JoinCredentials invite(Path kubeconfig) {
+        try (Membership membership = membership()) {
+            List<URI> members = membership.list().stream()
+                    .filter(each -> !each.learner())
+                    .map(Belonging::clients)
+                    .flatMap(List::stream)
+                    .toList();
+            return SharedCredentials.offer(
+                    new SharedCredentials(CommonFiles.read(certificates()), members),
+                    ClientConfig.read(kubeconfig),
+                    Clock.systemUTC());
+        }
+    }
+
+    /** Returns whether the given member responds to a direct request. */
+    public boolean answers(Belonging member) {
+        if (member.clients().isEmpty()) {
+            return false;
+        }
+        try (Membership itself = Membership.of(etcdAt(member.clients()))) {
+            var _ = itself.isLearner();
+            return true;
+        } catch (UnavailableException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.davit.admin.membership;
+
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The file that marks a data directory as a cluster member's and stores the member's identity.
+ *
+ * @param name the member name, unique within the cluster
+ * @param peer the etcd peer URL
+ * @param client the etcd client URL
+ * @param others the members' URLs at the time of joining; empty for the first member
+ */
+record MemberFile(String name, URI peer, URI client, List<URI> others) {
+
+    private static final String FILE = "member.json";
+
+    static boolean isIn(Path home) {
+        return Files.exists(home.resolve(FILE));
+    }
+
+    static MemberFile read(Path home) {
+        Path file = home.resolve(FILE);
+        try {
+            JsonNode content = Json.parse(Files.readAllBytes(file));
+            List<URI> others = new ArrayList<>();
+            content.path("others").forEach(each -> others.add(URI.create(each.asString())));
+            return new MemberFile(
+                    content.path("name").asString(),
+                    URI.create(content.path("peer").asString()),
+                    URI.create(content.path("client").asString()),
+                    others);
+        } catch (IOException e) {
+            throw new ClusterException("cannot read " + file + ": " + e.getMessage(), e);
+        } catch (ApiException | IllegalArgumentException e) {
+            throw new ClusterException(file + " is corrupt: restore it from a backup of the data directory", e);
+        }
+    }
+
+    /** Writes the file atomically. */
+    void write(Path home) {
+        ObjectNode content =
+                Json.object().put("name", name).put("peer", peer.toString()).put("client", client.toString());
+        ArrayNode list = content.putArray("others");
+        others.forEach(each -> list.add(each.toString()));
+        Path file = home.resolve(FILE);
+        Path prepared = home.resolve(FILE + ".new");
+        try {
+            Files.createDirectories(home);
+            Files.writeString(prepared, content.toPrettyString() + "\n");
+            Files.move(prepared, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            throw new ClusterException("cannot write " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    static void delete(Path home) {
+        Path file = home.resolve(FILE);
+        try {
+            Files.delete(file);
+        } catch (IOException e) {
+            throw new ClusterException("cannot delete " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    MemberFile named(String other) {
+        return new MemberFile(other, peer, client, others);
+    }
+
+    boolean hasJoined() {
+        return !others.isEmpty();
+    }
+}

@@ -1,0 +1,32 @@
+package io.davit.admin.membership;
+
+import io.davit.pki.HostNames;
+import java.net.URI;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings for starting a cluster member. {@code address} and {@code invitation} only apply to a new data
+ * directory.
+ *
+ * @param etcd the etcd executable
+ * @param bind the IP address to listen on
+ * @param hosts the names and addresses for the member's certificates
+ * @param address the IP address advertised to other members
+ * @param invitation the credentials for joining an existing cluster; null to create a new cluster
+ * @param replaced the name of a lost member to replace, or empty
+ * @param alone whether to force a new cluster without the other members
+ */
+public record MemberSettings(
+        Path etcd,
+        String bind,
+        HostNames hosts,
+        String address,
+        @Nullable JoinCredentials invitation,
+        String replaced,
+        boolean alone) {
+
+    static URI url(String host, int port) {
+        return URI.create("https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port);
+    }
+}

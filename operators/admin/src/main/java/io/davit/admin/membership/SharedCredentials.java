@@ -1,0 +1,189 @@
+package io.davit.admin.membership;
+
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.ClientException;
+import io.davit.admin.client.RawApiClient;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.pki.ClientTls;
+import io.davit.pki.PinnedAuthority;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The credentials that all servers of a cluster share. They reach a joining server through a bootstrap token's Secret,
+ * encrypted with a key that the cluster does not store.
+ *
+ * @param files the keyring's files
+ * @param members the etcd client URLs
+ * @see <a href="https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/">kubeadm,
+ *     which copies certificates in the same way</a>
+ */
+record SharedCredentials(Map<String, String> files, List<URI> members) {
+
+    /** The same lifetime as kubeadm's uploaded certificates. */
+    private static final Duration VALID = Duration.ofHours(2);
+
+    /** The token ID is fixed, so each new token replaces the previous one. */
+    private static final String ID = "davit0";
+
+    private static final String NAME = "bootstrap-token-" + ID;
+    private static final String ROLE = "davit:join";
+    private static final String CORE = "/api/v1/namespaces/kube-system/";
+    private static final String RIGHTS = "/apis/rbac.authorization.k8s.io/v1/namespaces/kube-system/";
+    private static final String SEALED = "sealed-keys";
+    private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
+
+    /**
+     * Uploads the credentials so that another machine can download them for a limited time.
+     *
+     * @param administrator admin access to a server, at an address that the other machine can also reach
+     */
+    static JoinCredentials offer(SharedCredentials secrets, ClientConfig administrator, Clock clock) {
+        String token = new SecureRandom()
+                .ints(16, 0, LETTERS.length())
+                .mapToObj(letter -> LETTERS.substring(letter, letter + 1))
+                .collect(Collectors.joining());
+        String key = StringEncryption.newKey();
+        try (RawApiClient api = new RawApiClient(administrator)) {
+            apply(api, RIGHTS + "roles/" + ROLE, role());
+            apply(api, RIGHTS + "rolebindings/" + ROLE, binding());
+            String end =
+                    clock.instant().plus(VALID).truncatedTo(ChronoUnit.SECONDS).toString();
+            apply(api, CORE + "secrets/" + NAME, secret(token, end, StringEncryption.seal(secrets.text(), key)));
+        }
+        return new JoinCredentials(
+                administrator.server(),
+                ID + "." + token,
+                PinnedAuthority.hash(administrator.authorities().getFirst()),
+                key);
+    }
+
+    private static void apply(RawApiClient api, String path, ObjectNode object) {
+        RawApiClient.Answer answer = api.apply(path, object);
+        if (answer.code() >= 300) {
+            throw new ClusterException("cannot create a join token: " + answer.message());
+        }
+    }
+
+    private static ObjectNode secret(String token, String end, String sealed) {
+        ObjectNode secret = object("v1", "Secret", NAME).put("type", "bootstrap.kubernetes.io/token");
+        ObjectNode data = secret.putObject("data");
+        Map.of(
+                        "token-id",
+                        ID,
+                        "token-secret",
+                        token,
+                        "expiration",
+                        end,
+                        "usage-bootstrap-authentication",
+                        "true",
+                        "description",
+                        "join token for servers: davit up --join",
+                        SEALED,
+                        sealed)
+                .forEach((name, text) ->
+                        data.put(name, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
+        return secret;
+    }
+
+    private static ObjectNode role() {
+        ObjectNode role = object("rbac.authorization.k8s.io/v1", "Role", ROLE);
+        ObjectNode rule = role.putArray("rules").addObject();
+        rule.putArray("apiGroups").add("");
+        rule.putArray("resources").add("secrets");
+        rule.putArray("resourceNames").add(NAME);
+        rule.putArray("verbs").add("get");
+        return role;
+    }
+
+    private static ObjectNode binding() {
+        ObjectNode binding = object("rbac.authorization.k8s.io/v1", "RoleBinding", ROLE);
+        binding.putObject("roleRef")
+                .put("apiGroup", "rbac.authorization.k8s.io")
+                .put("kind", "Role")
+                .put("name", ROLE);
+        binding.putArray("subjects")
+                .addObject()
+                .put("apiGroup", "rbac.authorization.k8s.io")
+                .put("kind", "User")
+                .put("name", "system:bootstrap:" + ID);
+        return binding;
+    }
+
+    private static ObjectNode object(String version, String kind, String name) {
+        ObjectNode object = Json.object().put("apiVersion", version).put("kind", kind);
+        object.putObject("metadata").put("name", name).put("namespace", "kube-system");
+        return object;
+    }
+
+    /** Downloads and decrypts the credentials from the server to join. */
+    static SharedCredentials accept(JoinCredentials joinCredentials) {
+        ClientConfig clientConfig = new ClientConfig(
+                joinCredentials.server(), List.of(), false, null, joinCredentials.token(), "kube-system");
+        try (RawApiClient api =
+                new RawApiClient(clientConfig, ClientTls.trustingAuthority(joinCredentials.authority()))) {
+            RawApiClient.Answer answer = api.get(CORE + "secrets/" + NAME);
+            if (!answer.ok()) {
+                throw new ClusterException(joinCredentials.server()
+                        + (answer.code() == 401
+                                ? " rejected --token: run ./davit member add on that server to get a new join command"
+                                : " rejected the join request: " + answer.message()));
+            }
+            byte[] sealed = Base64.getDecoder()
+                    .decode(answer.body().path("data").path(SEALED).asString(""));
+            return read(StringEncryption.open(new String(sealed, StandardCharsets.US_ASCII), joinCredentials.key()));
+        } catch (ClientException e) {
+            if (e.getCause() instanceof SSLException) {
+                throw new ClusterException(
+                        joinCredentials.server()
+                                + " does not match --discovery-token-ca-cert-hash (wrong cluster, or an intercepted connection); no credentials were sent",
+                        e);
+            }
+            throw e;
+        } catch (GeneralSecurityException | ApiException | IllegalArgumentException e) {
+            throw new ClusterException(
+                    "the certificate key does not belong to this --token: copy the most recent join command in full",
+                    e);
+        }
+    }
+
+    private String text() {
+        ObjectNode all = Json.object();
+        ObjectNode named = all.putObject("files");
+        files.forEach(named::put);
+        ArrayNode urls = all.putArray("members");
+        members.forEach(each -> urls.add(each.toString()));
+        return Json.text(all);
+    }
+
+    private static SharedCredentials read(String text) {
+        JsonNode all = Json.parse(text);
+        Map<String, String> files = new TreeMap<>();
+        all.path("files").forEachEntry((name, content) -> files.put(name, content.asString()));
+        List<URI> members = new ArrayList<>();
+        all.path("members").forEach(each -> members.add(URI.create(each.asString())));
+        return new SharedCredentials(files, members);
+    }
+
+    /** Omits the credentials. */
+    @Override
+    public String toString() {
+        return "CommonSecrets[" + members + "]";
+    }
+}

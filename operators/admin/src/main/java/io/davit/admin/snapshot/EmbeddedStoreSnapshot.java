@@ -1,0 +1,126 @@
+package io.davit.admin.snapshot;
+
+import io.davit.storage.Archive;
+import io.davit.storage.CompactedException;
+import io.davit.storage.Entry;
+import io.davit.storage.FutureRevisionException;
+import io.davit.storage.Page;
+import io.davit.storage.StoreException;
+import io.davit.storage.embedded.EmbeddedStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** A snapshot of Davit's embedded store, opened in the same way as by a server. */
+final class EmbeddedStoreSnapshot implements Snapshot {
+
+    /** The file that identifies a directory as a Davit store. */
+    private static final String FORMAT = "format";
+
+    private static final int PAGE = 500;
+
+    private final Path path;
+    private final EmbeddedStore store;
+
+    /** A temporary directory that is deleted when the snapshot is closed. */
+    private final @Nullable Path unpacked;
+
+    private EmbeddedStoreSnapshot(Path path, EmbeddedStore store, @Nullable Path unpacked) {
+        this.path = path;
+        this.store = store;
+        this.unpacked = unpacked;
+    }
+
+    static EmbeddedStoreSnapshot in(Path directory) {
+        for (Path place : List.of(directory, directory.resolve("store"))) {
+            if (Files.exists(place.resolve(FORMAT))) {
+                return new EmbeddedStoreSnapshot(directory, EmbeddedStore.open(place), null);
+            }
+        }
+        throw new SnapshotException(directory + " is neither a Davit snapshot nor a Davit data directory");
+    }
+
+    static EmbeddedStoreSnapshot unpacked(Path archive) throws IOException {
+        Path place = Files.createTempDirectory("davit-snapshot-");
+        try (InputStream in = Files.newInputStream(archive)) {
+            Archive.read(in, place);
+            if (Files.notExists(place.resolve(FORMAT))) {
+                throw new SnapshotException(archive + " is an archive, but not a Davit snapshot");
+            }
+            return new EmbeddedStoreSnapshot(archive, EmbeddedStore.open(place), place);
+        } catch (IOException | RuntimeException e) {
+            Archive.delete(place);
+            throw e;
+        }
+    }
+
+    @Override
+    public long revision() {
+        return store.revision();
+    }
+
+    /** Opening has already checked for missing data; reading everything verifies all block checksums. */
+    @Override
+    public List<String> verify() {
+        try {
+            read(0, entry -> {});
+            return List.of();
+        } catch (StoreException e) {
+            return List.of(path + " is corrupt: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public List<StoredValue> values(Predicate<String> wanted, long revision) {
+        List<StoredValue> values = new ArrayList<>();
+        try {
+            read(revision, entry -> {
+                if (wanted.test(entry.key())) {
+                    values.add(new StoredValue(
+                            entry.key(),
+                            entry.modRevision(),
+                            entry.value().length,
+                            () -> value(entry.key(), revision)));
+                }
+            });
+        } catch (CompactedException | FutureRevisionException e) {
+            throw new SnapshotException(path + ": " + e.getMessage(), e);
+        }
+        return values;
+    }
+
+    @Override
+    public void close() {
+        store.close();
+        if (unpacked != null) {
+            try {
+                Archive.delete(unpacked);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private void read(long revision, Consumer<Entry> each) {
+        @Nullable String last = null;
+        Page page;
+        do {
+            page = store.list("", last, PAGE, revision);
+            page.entries().forEach(each);
+            last = page.entries().isEmpty() ? last : page.entries().getLast().key();
+        } while (page.more());
+    }
+
+    private byte[] value(String key, long revision) {
+        return (revision == 0 ? store.get(key) : store.get(key, revision))
+                .orElseThrow(() -> new SnapshotException(key + " is missing from " + path))
+                .value();
+    }
+}

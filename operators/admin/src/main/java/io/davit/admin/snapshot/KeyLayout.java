@@ -1,0 +1,80 @@
+package io.davit.admin.snapshot;
+
+import io.davit.kinds.ResourceDefinition;
+import io.davit.model.GroupResource;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps storage keys to objects. Davit and kube-apiserver differ for a few resources, and the key prefix is configurable
+ * ({@code --etcd-prefix}), so it is detected from the namespaces that every cluster has.
+ */
+final class KeyLayout {
+
+    private static final List<String> LANDMARKS = List.of("/namespaces/default", "/namespaces/kube-system");
+
+    /** The legacy key paths that kube-apiserver still uses for renamed resources. */
+    private static final Map<String, String> OLD_PLACES = Map.of(
+            "services/specs", "services",
+            "services/endpoints", "endpoints",
+            "minions", "nodes",
+            "controllers", "replicationcontrollers",
+            "ingress", "ingresses");
+
+    private final String root;
+    private final Map<String, GroupResource> builtIn = new HashMap<>();
+
+    private KeyLayout(String root, List<ResourceDefinition> definitions) {
+        this.root = root;
+        definitions.forEach(each -> builtIn.putIfAbsent(each.plural(), each.groupResource()));
+    }
+
+    /**
+     * @param keys all keys, or at least the {@linkplain #isLandmark landmarks}
+     */
+    static KeyLayout of(Collection<String> keys, List<ResourceDefinition> definitions) {
+        String root = keys.stream()
+                .flatMap(key -> LANDMARKS.stream()
+                        .filter(key::endsWith)
+                        .map(end -> key.substring(0, key.length() - end.length() + 1)))
+                .min(Comparator.comparingInt(String::length))
+                .orElse("/registry/");
+        return new KeyLayout(root, definitions);
+    }
+
+    /** Returns whether the key prefix can be derived from this key. */
+    static boolean isLandmark(String key) {
+        return LANDMARKS.stream().anyMatch(key::endsWith);
+    }
+
+    /** Returns the object stored under a key, or empty for other data such as IP allocation ranges. */
+    Optional<ObjectName> name(String key) {
+        if (!key.startsWith(root)) {
+            return Optional.empty();
+        }
+        String[] parts = key.substring(root.length()).split("/", -1);
+        if (parts.length > 2) {
+            String two = parts[0] + "/" + parts[1];
+            if (parts[0].indexOf('.') >= 0) {
+                return name(new GroupResource(parts[0], parts[1]), parts, 2);
+            }
+            if (OLD_PLACES.containsKey(two) && parts.length == 4) {
+                return name(builtIn.get(OLD_PLACES.get(two)), parts, 2);
+            }
+        }
+        return name(builtIn.get(OLD_PLACES.getOrDefault(parts[0], parts[0])), parts, 1);
+    }
+
+    private static Optional<ObjectName> name(@Nullable GroupResource resource, String[] parts, int from) {
+        int left = parts.length - from;
+        if (resource == null || left < 1 || left > 2) {
+            return Optional.empty();
+        }
+        return Optional.of(new ObjectName(resource, left == 2 ? parts[from] : "", parts[parts.length - 1]));
+    }
+}

@@ -1,0 +1,53 @@
+package io.davit.admin.snapshot;
+
+import io.davit.admin.history.ResourceNameMatcher;
+import io.davit.kinds.ResourceDefinition;
+import io.davit.model.GroupVersion;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Resolves resource names typed by a user to resource definitions. */
+final class ResourceLookup {
+
+    private ResourceLookup() {}
+
+    /** Returns the first match. A plural beats a singular, which beats a short name. */
+    static Optional<ResourceDefinition> find(String asked, List<ResourceDefinition> among) {
+        ResourceNameMatcher word = new ResourceNameMatcher(asked);
+        return among.stream()
+                .filter(each -> word.allows(
+                        each.groupVersion().group(), each.groupVersion().version()))
+                .filter(each -> rank(word, each) < ResourceNameMatcher.NO_MATCH)
+                .min(Comparator.comparingInt(each -> rank(word, each)));
+    }
+
+    private static int rank(ResourceNameMatcher word, ResourceDefinition resource) {
+        return word.rank(resource.plural(), resource.singular(), resource.kind().kind(), resource.shortNames());
+    }
+
+    /** Returns a definition for each version of a CRD. */
+    static List<ResourceDefinition> defined(ObjectNode definition) {
+        JsonNode spec = definition.path("spec");
+        JsonNode names = spec.path("names");
+        List<String> shortNames = new ArrayList<>();
+        names.path("shortNames").forEach(name -> shortNames.add(name.asString("")));
+        List<ResourceDefinition> versions = new ArrayList<>();
+        for (JsonNode version : spec.path("versions")) {
+            GroupVersion group = new GroupVersion(
+                    spec.path("group").asString(""), version.path("name").asString(""));
+            versions.add(ResourceDefinition.builder(
+                            group.kind(names.path("kind").asString("")),
+                            names.path("plural").asString(""))
+                    .singular(names.path("singular").asString(""))
+                    .shortNames(shortNames)
+                    .namespaced(spec.path("scope").asString("").equals("Namespaced"))
+                    .custom(true)
+                    .build());
+        }
+        return versions;
+    }
+}

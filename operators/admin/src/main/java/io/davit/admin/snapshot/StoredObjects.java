@@ -1,0 +1,141 @@
+package io.davit.admin.snapshot;
+
+import io.davit.builtin.BuiltInKinds;
+import io.davit.kinds.ResourceDefinition;
+import io.davit.model.GroupResource;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The objects in a snapshot at a revision. */
+public final class StoredObjects {
+
+    private static final GroupResource DEFINITIONS =
+            new GroupResource("apiextensions.k8s.io", "customresourcedefinitions");
+
+    private final Path path;
+    private final List<ResourceDefinition> builtIn;
+    private final SortedMap<ObjectName, StoredValue> all = new TreeMap<>();
+    private final List<StoredValue> others = new ArrayList<>();
+
+    private StoredObjects(Path path, List<ResourceDefinition> builtIn) {
+        this.path = path;
+        this.builtIn = builtIn;
+    }
+
+    public static StoredObjects all(Snapshot snapshot, Path path, long revision) {
+        return of(snapshot, path, key -> true, revision);
+    }
+
+    /** Loads only the CRDs and the objects with the given name, across all namespaces and resources. */
+    public static StoredObjects named(Snapshot snapshot, Path path, String name, long revision) {
+        return of(
+                snapshot,
+                path,
+                key -> key.endsWith("/" + name)
+                        || KeyLayout.isLandmark(key)
+                        || key.contains("/" + DEFINITIONS.resource() + "/"),
+                revision);
+    }
+
+    private static StoredObjects of(Snapshot snapshot, Path path, Predicate<String> wanted, long revision) {
+        StoredObjects objects = new StoredObjects(path, BuiltInKinds.load().resources());
+        List<StoredValue> values = snapshot.values(wanted, revision);
+        KeyLayout layout = KeyLayout.of(values.stream().map(StoredValue::key).toList(), objects.builtIn);
+        for (StoredValue value : values) {
+            Optional<ObjectName> name = layout.name(value.key());
+            if (name.isPresent()) {
+                objects.all.put(name.get(), value);
+            } else {
+                objects.others.add(value);
+            }
+        }
+        return objects;
+    }
+
+    public SortedMap<ObjectName, StoredValue> all() {
+        return all;
+    }
+
+    /** Returns the values that are not objects, such as IP allocation ranges. */
+    public List<StoredValue> others() {
+        return others;
+    }
+
+    /**
+     * Resolves a resource name as kubectl does.
+     *
+     * @throws SnapshotException if there is no such resource
+     */
+    public GroupResource resource(String asked) {
+        return keptAs(definition(asked));
+    }
+
+    /**
+     * Resolves command-line arguments to an object name.
+     *
+     * @param namespace ignored for cluster-scoped resources
+     * @throws SnapshotException if there is no such resource
+     */
+    public ObjectName name(String resource, String namespace, String name) {
+        ResourceDefinition definition = definition(resource);
+        return new ObjectName(keptAs(definition), definition.namespaced() ? namespace : "", name);
+    }
+
+    /**
+     * Reads and decodes an object.
+     *
+     * @throws SnapshotException if the object is missing or cannot be decoded
+     */
+    public ObjectNode read(ObjectName name) {
+        StoredValue value = all.get(name);
+        if (value == null) {
+            throw new SnapshotException(name + " is not in " + path + elsewhere(name));
+        }
+        return StorageDecoder.read(name, value);
+    }
+
+    private String elsewhere(ObjectName name) {
+        String namespaces = all.keySet().stream()
+                .filter(other ->
+                        other.resource().equals(name.resource()) && other.name().equals(name.name()))
+                .map(ObjectName::namespace)
+                .limit(5)
+                .collect(Collectors.joining(", "));
+        return namespaces.isEmpty() ? "" : "; an object with that name exists in namespace " + namespaces;
+    }
+
+    private ResourceDefinition definition(String asked) {
+        return ResourceLookup.find(asked, builtIn)
+                .or(() -> ResourceLookup.find(asked, custom()))
+                .orElseThrow(() -> new SnapshotException(path + " has no resource type \"" + asked + "\""));
+    }
+
+    /**
+     * Returns the resource under which objects are stored. Some, such as Events, are served in two groups but stored
+     * once.
+     */
+    private GroupResource keptAs(ResourceDefinition definition) {
+        return builtIn.stream()
+                .filter(each -> !definition.custom() && each.plural().equals(definition.plural()))
+                .findFirst()
+                .orElse(definition)
+                .groupResource();
+    }
+
+    private List<ResourceDefinition> custom() {
+        List<ResourceDefinition> custom = new ArrayList<>();
+        all.forEach((name, value) -> {
+            if (name.resource().equals(DEFINITIONS)) {
+                custom.addAll(ResourceLookup.defined(StorageDecoder.read(name, value)));
+            }
+        });
+        return custom;
+    }
+}

@@ -1,0 +1,5 @@
+/** Inspects Davit and etcd snapshots offline. */
+@NullMarked
+package io.davit.admin.snapshot;
+
+import org.jspecify.annotations.NullMarked;

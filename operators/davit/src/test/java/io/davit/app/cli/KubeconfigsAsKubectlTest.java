@@ -1,0 +1,344 @@
+package io.davit.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.ClientException;
+import io.davit.admin.client.RawApiClient;
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.security.Identity;
+import io.davit.app.Davit;
+import io.davit.await.Await;
+import io.davit.model.json.Json;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.pki.Pem;
+import io.davit.registry.request.Caller;
+import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** With the same kubeconfig, commands, the console and operators reach a server as the same user as kubectl. */
+@Tag("e2e")
+@SuppressWarnings("NullAway.Init")
+class KubeconfigsAsKubectlTest {
+
+    private static final String REVIEWS = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
+    private static final ObjectNode REVIEW =
+            Json.object().put("apiVersion", "authentication.k8s.io/v1").put("kind", "SelfSubjectReview");
+    private static final String NAMESPACES = "/api/v1/namespaces";
+
+    /** Each token authenticates an administrator of the same name. */
+    private static final Set<String> TOKENS = ConcurrentHashMap.newKeySet();
+
+    private static Keyring keyring;
+    private static Store store;
+    private static DavitServer server;
+    private static TunnelProxy proxy;
+
+    /** Reserves a port that refuses connections. */
+    private static Socket closed;
+
+    @TempDir
+    Path directory;
+
+    @BeforeAll
+    static void start() throws IOException {
+        keyring = Keyring.inMemory(HostNames.of(List.of("127.0.0.1", "api.example.test")), Clock.systemUTC());
+        store = MemoryStore.create();
+        server = DavitServer.start(DavitServerOptions.of(store, keyring)
+                .withAuthenticators(List.of(shown -> TOKENS.contains(shown.token())
+                        ? Identity.of(Caller.of(shown.token(), Keyring.ADMINISTRATORS))
+                        : null)));
+        proxy = new TunnelProxy(server.url().getPort());
+        closed = new Socket();
+        closed.bind(new InetSocketAddress("127.0.0.1", 0));
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        closed.close();
+        proxy.close();
+        server.close();
+        store.close();
+    }
+
+    @BeforeEach
+    void writeCredentials() throws IOException {
+        TOKENS.addAll(List.of("ada", "bob", "eve"));
+        Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(keyring.authority())));
+        Files.writeString(
+                directory.resolve("client.crt"), keyring.administrator().certificatePem());
+        Files.writeString(
+                directory.resolve("client.key"), keyring.administrator().keyPem());
+        Files.writeString(directory.resolve("token"), "bob\n");
+        Path login = Files.writeString(directory.resolve("login"), """
+                #!/bin/sh
+                printf '{"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential", "status": {"token": "%s"}}' \\
+                  "$(cat "$(dirname "$0")/token")"
+                """);
+        assertThat(login.toFile().setExecutable(true)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            server: $URL                                                          | client-certificate: client.crt, client-key: client.key | | kubernetes-admin
+            server: $URL                                                          | token: ada, tokenFile: token |                 | bob
+            server: $URL                                                          | token: ada, exec: null       |                 | ada
+            server: $URL                                                          | $EXEC                        |                 | bob
+            server: $URL                                                          | token: ada, $EXEC            |                 | ada
+            server: $URL                                                          | token: ada, as: carol        |                 | carol
+            server: $URL | token: ada, as: carol, as-uid: '7', as-groups: [a, b], as-user-extra: {example.com/team: [x]} | | carol
+            server: $URL                                                          | token: ada, as: carol        | --as=dave       | dave
+            server: $URL                                                          | token: ada                   | --context=other | eve
+            server: 'https://localhost:$PORT', tls-server-name: api.example.test  | client-certificate: client.crt, client-key: client.key | | kubernetes-admin
+            server: $CLOSED, proxy-url: 'http://$USER@$PROXY'                     | token: ada, as: carol        |                 | carol
+            server: $CLOSED, proxy-url: 'socks5://$PROXY'                         | token: ada                   |                 | ada
+            """)
+    void allClientsAreTheSameUser(String cluster, String user, String option, String name) throws Exception {
+        String file = kubeconfig(cluster, user).toString();
+        String[] options = option == null ? new String[0] : new String[] {option};
+
+        JsonNode expected = kubectl(file, options);
+
+        assertThat(expected.path("username").asString("")).as("%s", expected).isEqualTo(name);
+        ClientConfig config = access(file, options);
+        try (RawApiClient command = new RawApiClient(config);
+                OperatorClient operator = new OperatorClient(config);
+                Console console = new Console(file, options)) {
+            assertThat(user(command)).as("a command").isEqualTo(expected);
+            assertThat(user(operator)).as("an operator").isEqualTo(expected);
+            assertThat(console.user()).as("the console").isEqualTo(expected);
+        }
+        assertThat(config.namespace()).isEqualTo("default");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "server: 'https://localhost:$PORT'",
+                "server: $URL, tls-server-name: other.example.test",
+                "server: $URL, proxy-url: 'http://ada:wrong@$PROXY'"
+            })
+    void noClientConnectsWhereKubectlDoesNot(String cluster) throws Exception {
+        String file = kubeconfig(cluster, "token: ada").toString();
+
+        assertThat(kubectl(file).asString()).containsAnyOf("x509", "Proxy Authentication Required");
+        ClientConfig config = access(file);
+        try (RawApiClient command = new RawApiClient(config);
+                OperatorClient operator = new OperatorClient(config)) {
+            operator.client().getConfiguration().setRequestRetryBackoffLimit(0);
+            assertThatThrownBy(() -> user(command))
+                    .isInstanceOf(ClientException.class)
+                    .message()
+                    .containsAnyOf("TLS handshake", "407")
+                    .doesNotContain("wrong");
+            assertThatThrownBy(() -> user(operator)).isInstanceOf(KubernetesClientException.class);
+        }
+    }
+
+    @Test
+    void theFirstFileToDefineAnEntryWins() throws Exception {
+        Path folder = Files.createDirectory(directory.resolve("first"));
+        Files.writeString(folder.resolve("token"), "ada");
+        Path first = Files.writeString(
+                folder.resolve("config"), "{current-context: other, users: [{name: eve, user: {tokenFile: token}}]}");
+        String files = String.join(
+                File.pathSeparator,
+                directory.resolve("missing").toString(),
+                first.toString(),
+                "",
+                kubeconfig("server: $URL", "token: bob").toString());
+
+        try (RawApiClient command = new RawApiClient(access(files))) {
+            JsonNode user = user(command);
+            assertThat(user).isEqualTo(kubectl(files));
+            assertThat(user.path("username").asString()).isEqualTo("ada");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tokenFile: token", "$EXEC"})
+    void runningClientsUseARotatedToken(String user) throws Exception {
+        String file = kubeconfig("server: $URL", user).toString();
+        try (RawApiClient command = new RawApiClient(access(file));
+                OperatorClient operator = new OperatorClient(access(file));
+                Console console = new Console(file)) {
+            assertThat(List.of(user(command), user(operator), console.user()))
+                    .allMatch(each -> each.path("username").asString().equals("bob"));
+
+            Files.writeString(directory.resolve("token"), "eve");
+            TOKENS.remove("bob");
+
+            assertThat(console.send("GET", NAMESPACES, "").body()).contains("NamespaceList");
+            assertThat(List.of(user(command), user(operator), console.user()))
+                    .allMatch(each -> each.path("username").asString().equals("eve"));
+        }
+    }
+
+    @Test
+    void aCommandWritesAndStreamsThroughAProxy() throws Exception {
+        Path file = kubeconfig("server: $CLOSED, proxy-url: 'socks5://$PROXY'", "token: ada");
+        String path = NAMESPACES + "/default/configmaps";
+        ObjectNode map = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
+        map.putObject("metadata").put("name", "large");
+        map.putObject("data").put("text", "ü".repeat(300_000));
+        try (RawApiClient command = new RawApiClient(access(file.toString()))) {
+            assertThat(command.apply(path + "/large", map).code()).isEqualTo(201);
+
+            try (InputStream stream = command.download(path + "/large")) {
+                assertThat(Json.parse(stream.readAllBytes()).path("data")).isEqualTo(map.path("data"));
+            }
+            JsonNode event = command.stream(path + "?watch=true&fieldSelector=metadata.name%3Dlarge&timeoutSeconds=60")
+                    .iterator()
+                    .next();
+            assertThat(event.path("type").asString()).isEqualTo("ADDED");
+            assertThat(command.get(path + "/missing").code()).isEqualTo(404);
+        }
+    }
+
+    private Path kubeconfig(String cluster, String user) throws IOException {
+        String text = """
+                apiVersion: v1
+                kind: Config
+                current-context: main
+                clusters: [{name: c, cluster: {certificate-authority: ca.crt, %s}}]
+                contexts:
+                - {name: main, context: {cluster: c, user: u, namespace: ''}}
+                - {name: other, context: {cluster: c, user: eve}}
+                users:
+                - {name: u, user: {%s}}
+                - {name: eve, user: {token: eve}}
+                """.formatted(cluster, user)
+                .replace("$URL", "'https://127.0.0.1:$PORT'")
+                .replace("$PORT", Integer.toString(server.url().getPort()))
+                .replace("$CLOSED", "'https://127.0.0.1:" + closed.getLocalPort() + "'")
+                .replace("$USER", TunnelProxy.USER)
+                .replace("$PROXY", proxy.address())
+                .replace(
+                        "$EXEC",
+                        "exec: {apiVersion: client.authentication.k8s.io/v1, command: ./login, interactiveMode: Never}");
+        return Files.writeString(directory.resolve("kubeconfig"), text);
+    }
+
+    /** Returns the user, or the error as a string. */
+    private JsonNode kubectl(String files, String... options) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of("kubectl", "auth", "whoami", "-o", "json"));
+        words.addAll(List.of(options));
+        Path errors = directory.resolve("errors");
+        ProcessBuilder builder = new ProcessBuilder(words).redirectError(errors.toFile());
+        builder.environment().putAll(Map.of("KUBECONFIG", files, "HOME", directory.toString()));
+        builder.environment().keySet().removeIf(name -> name.equalsIgnoreCase("HTTPS_PROXY"));
+        Process process = builder.start();
+        process.getOutputStream().close();
+        byte[] output = process.getInputStream().readAllBytes();
+        return process.waitFor() == 0
+                ? Json.parse(output).at("/status/userInfo")
+                : Json.object().stringNode(Files.readString(errors));
+    }
+
+    private static ClientConfig access(String files, String... options) {
+        return CommandLine.populateCommand(new KubeconfigOption(), options).access(Map.of("KUBECONFIG", files));
+    }
+
+    private static JsonNode user(RawApiClient command) {
+        return command.create(REVIEWS, REVIEW).body().at("/status/userInfo");
+    }
+
+    private static JsonNode user(OperatorClient operator) {
+        return Json.parse(operator.client().raw(REVIEWS, "POST", Json.text(REVIEW)))
+                .at("/status/userInfo");
+    }
+
+    /** {@code davit console}, with a signed-in browser. */
+    private static final class Console implements AutoCloseable {
+
+        private final HttpClient browser = HttpClient.newHttpClient();
+        private final Thread command;
+        private final URI url;
+        private final String[] session;
+
+        Console(String file, String... options) {
+            String[] words = Stream.concat(Stream.of("console", "--port=0", "--kubeconfig", file), Stream.of(options))
+                    .toArray(String[]::new);
+            StringWriter output = new StringWriter();
+            CommandLine davit =
+                    Davit.commandLine(words).setOut(new PrintWriter(output)).setErr(new PrintWriter(output));
+            command = Thread.ofPlatform().daemon().start(() -> davit.execute(words));
+            Await.atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(output.toString()).containsPattern("with the code .+\\R"));
+            List<String> ends = output.toString()
+                    .lines()
+                    .map(line -> line.substring(line.lastIndexOf(' ') + 1))
+                    .toList();
+            url = URI.create(ends.getFirst());
+            HttpResponse<String> signedIn = send("POST", "session", "", "Davit-Console-Code", ends.getLast());
+            session = new String[] {
+                "Cookie",
+                        signedIn.headers()
+                                .firstValue("Set-Cookie")
+                                .orElseThrow()
+                                .replaceFirst(";.*", ""),
+                "Davit-Console-Key", Json.parse(signedIn.body()).path("key").asString()
+            };
+        }
+
+        JsonNode user() {
+            return Json.parse(send("POST", REVIEWS, Json.text(REVIEW)).body()).at("/status/userInfo");
+        }
+
+        HttpResponse<String> send(String method, String path, String body, String... headers) {
+            HttpRequest request = HttpRequest.newBuilder(url.resolve(path))
+                    .method(method, BodyPublishers.ofString(body))
+                    .header("Content-Type", "application/json")
+                    .headers(headers.length == 0 ? session : headers)
+                    .timeout(Duration.ofMinutes(1))
+                    .build();
+            return browser.sendAsync(request, BodyHandlers.ofString()).join();
+        }
+
+        @Override
+        public void close() {
+            browser.close();
+            command.interrupt();
+            Await.atMost(Duration.ofMinutes(1)).until(() -> !command.isAlive());
+        }
+    }
+}
