@@ -49,6 +49,10 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
     <!-- Only for the build order: it and its dependencies are packaged here. -->
     <dependency>
       <groupId>io.davit</groupId>
@@ -87,6 +91,22 @@
           </environmentVariables>
         </configuration>
         <executions>
+          <execution>
+            <id>licenses</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.davit.distribution.ThirdPartyLicenses</mainClass>
+              <arguments>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${project.version}</argument>
+                <argument>${project.build.directory}/licenses</argument>
+                <argument>davit,${davit.images}</argument>
+              </arguments>
+            </configuration>
+          </execution>
           <execution>
             <id>files</id>
             <phase>package</phase>

@@ -8,7 +8,8 @@ make_debian_package() {
   for layer in runtime davit/libraries davit/application davit/cache; do
     cp -al "$layers/$layer/." "$root/"
   done
-  install -D -m 644 "$checkout/LICENSE" "$root/usr/share/doc/davit/copyright"
+  mkdir -p "$root/usr/share/doc/davit"
+  cat target/licenses/davit/{NOTICE,LICENSE,THIRD-PARTY-LICENSES.txt} >"$root/usr/share/doc/davit/copyright"
   sed -i "s/@version@/$version/; s/@architecture@/$architecture/; s/@size@/$(du -sk --apparent-size "$root/usr" | cut -f 1)/" "$root/DEBIAN/control"
   stamp "$root"
   SOURCE_DATE_EPOCH=$(date -d "$TIMESTAMP" +%s) dpkg-deb --root-owner-group -Zzstd -z3 --build "$root" "$dist/davit_${version}_$architecture.deb"
