@@ -3,7 +3,7 @@ package io.davit.hpa.scale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.cache.Key;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.List;
@@ -26,7 +26,7 @@ class SelectorTrackerTest {
     }
 
     private void put(String autoscaler, String selector) {
-        selectorTracker.put(Key.parse(autoscaler), Selectors.parse(selector));
+        selectorTracker.put(Key.parse(autoscaler), LabelSelectors.parse(selector));
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.davit.model.name.Labels;
 import io.davit.model.name.Names;
 import io.davit.model.quantity.QuantityFormatException;
 import io.davit.model.text.YamlTabs;
-import io.davit.operator.runtime.match.Taints;
+import io.davit.scheduler.predicates.Taints;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;

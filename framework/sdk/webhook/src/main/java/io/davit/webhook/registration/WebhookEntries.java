@@ -1,6 +1,6 @@
 package io.davit.webhook.registration;
 
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.davit.webhook.review.AdmissionWebhook;
 import io.davit.webhook.review.ReviewEndpoint;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -70,7 +70,7 @@ public final class WebhookEntries {
                 .withMatchPolicy("Equivalent")
                 .withFailurePolicy(webhook.failurePolicy().name())
                 .withObjectSelector(
-                        webhook.selector().isEmpty() ? new LabelSelector() : Selectors.parse(webhook.selector()));
+                        webhook.selector().isEmpty() ? new LabelSelector() : LabelSelectors.parse(webhook.selector()));
     }
 
     private static ValidatingWebhook scoped(ValidatingWebhookBuilder entry, NamespaceScope scope, String notDeleted) {

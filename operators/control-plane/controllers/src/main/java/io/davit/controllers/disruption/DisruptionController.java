@@ -7,9 +7,9 @@ import io.davit.operator.Events;
 import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.cache.SelectorKeys;
+import io.davit.operator.client.LabelSelectors;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
-import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -101,7 +101,8 @@ public final class DisruptionController implements Controller {
     }
 
     private static boolean isAbout(PodDisruptionBudget budget, Pod pod) {
-        return Selectors.match(budget.getSpec().getSelector(), pod.getMetadata().getLabels());
+        return LabelSelectors.matches(
+                budget.getSpec().getSelector(), pod.getMetadata().getLabels());
     }
 
     private static Result count(
@@ -172,7 +173,7 @@ public final class DisruptionController implements Controller {
 
     private static String unmanaged(PodDisruptionBudget budget) {
         return "Pods selected by this PodDisruptionBudget (selector: %s) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please set \".spec.minAvailable\" field of the PDB to an integer value."
-                .formatted(Selectors.format(budget.getSpec().getSelector()));
+                .formatted(LabelSelectors.format(budget.getSpec().getSelector()));
     }
 
     /** Records the {@code NotDeleted} Event. The namespace appears twice, as in kube-controller-manager's message. */

@@ -1,6 +1,6 @@
 package io.davit.controllers.endpoints;
 
-import io.davit.operator.runtime.match.PodRequests;
+import io.davit.scheduler.predicates.PodRequests;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import java.util.ArrayList;

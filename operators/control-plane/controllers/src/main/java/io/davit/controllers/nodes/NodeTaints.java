@@ -1,6 +1,6 @@
 package io.davit.controllers.nodes;
 
-import io.davit.operator.runtime.match.Taints;
+import io.davit.scheduler.predicates.Taints;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Taint;

@@ -2,10 +2,10 @@ package io.davit.controllers.roles;
 
 import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
+import io.davit.operator.client.LabelSelectors;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.controller.ControlPlaneCluster;
-import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
@@ -85,7 +85,7 @@ public final class ClusterRoleAggregationController implements Controller {
                             .getName()
                             .equals(role.getMetadata().getName()))
                     .filter(other ->
-                            Selectors.match(selector, other.getMetadata().getLabels()))
+                            LabelSelectors.matches(selector, other.getMetadata().getLabels()))
                     .forEach(other -> rules.addAll(other.getRules()));
         }
         return List.copyOf(rules);

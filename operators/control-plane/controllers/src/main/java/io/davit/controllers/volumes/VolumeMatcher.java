@@ -1,6 +1,6 @@
 package io.davit.controllers.volumes;
 
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -69,7 +69,7 @@ final class VolumeMatcher {
             return Optional.of("incompatible accessMode");
         }
         boolean selected = claim.getSpec().getSelector() == null
-                || Selectors.match(
+                || LabelSelectors.matches(
                         claim.getSpec().getSelector(), volume.getMetadata().getLabels());
         return selected ? Optional.empty() : Optional.of("selector does not match");
     }

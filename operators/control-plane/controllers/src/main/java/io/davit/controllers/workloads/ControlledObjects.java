@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.cache.SelectorKeys;
+import io.davit.operator.client.LabelSelectors;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -194,7 +194,9 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     }
 
     private boolean selects(O owner, T object) {
-        return Selectors.match(selector.apply(owner), object.getMetadata().getLabels()) && fits.test(owner, object);
+        return LabelSelectors.matches(
+                        selector.apply(owner), object.getMetadata().getLabels())
+                && fits.test(owner, object);
     }
 
     private Collection<Key> concerned(T object) {

@@ -2,7 +2,7 @@ package io.davit.scheduler.autoscaler;
 
 import io.davit.operator.Events.Type;
 import io.davit.operator.controller.Cluster;
-import io.davit.operator.runtime.match.Taints;
+import io.davit.scheduler.predicates.Taints;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;

@@ -1,7 +1,7 @@
 package io.davit.scheduler.autoscaler;
 
-import io.davit.operator.runtime.match.PodRequests;
 import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.predicates.PodRequests;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;

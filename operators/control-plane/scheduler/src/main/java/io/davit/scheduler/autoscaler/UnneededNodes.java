@@ -1,11 +1,11 @@
 package io.davit.scheduler.autoscaler;
 
 import io.davit.operator.cache.Key;
-import io.davit.operator.runtime.match.PodRequests;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.decision.DisruptionBudgets;
+import io.davit.scheduler.predicates.PodRequests;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -118,7 +118,7 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> kept) {
                 .anyMatch(budget -> budget.getMetadata()
                                 .getNamespace()
                                 .equals(pod.getMetadata().getNamespace())
-                        && Selectors.match(
+                        && LabelSelectors.matches(
                                 budget.getSpec().getSelector(),
                                 pod.getMetadata().getLabels()));
     }

@@ -1,6 +1,6 @@
 package io.davit.scheduler.cluster;
 
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -60,7 +60,8 @@ public record AffinityTerms(
         boolean within = own
                 ? other.namespace().equals(pod.namespace())
                 : term.getNamespaces().contains(other.namespace())
-                        || Selectors.match(term.getNamespaceSelector(), cluster.namespaceLabels(other.namespace()));
-        return within && Selectors.match(term.getLabelSelector(), other.labels());
+                        || LabelSelectors.matches(
+                                term.getNamespaceSelector(), cluster.namespaceLabels(other.namespace()));
+        return within && LabelSelectors.matches(term.getLabelSelector(), other.labels());
     }
 }

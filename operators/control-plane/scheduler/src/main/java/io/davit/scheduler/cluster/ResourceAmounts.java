@@ -1,6 +1,6 @@
 package io.davit.scheduler.cluster;
 
-import io.davit.operator.runtime.match.PodRequests;
+import io.davit.scheduler.predicates.PodRequests;
 import java.util.HashMap;
 import java.util.Map;
 

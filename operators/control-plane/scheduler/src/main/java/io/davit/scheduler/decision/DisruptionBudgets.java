@@ -1,6 +1,6 @@
 package io.davit.scheduler.decision;
 
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.davit.scheduler.cluster.PodInfo;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -55,7 +55,7 @@ public final class DisruptionBudgets {
                                 || selector.getMatchLabels().isEmpty()));
         return !isEmpty
                 && budget.getMetadata().getNamespace().equals(pod.namespace())
-                && Selectors.match(selector, pod.labels())
+                && LabelSelectors.matches(selector, pod.labels())
                 && !(budget.getStatus() != null
                         && budget.getStatus().getDisruptedPods() != null
                         && budget.getStatus().getDisruptedPods().containsKey(pod.name()));

@@ -15,7 +15,7 @@ import io.davit.cri.volumes.PodVolumes;
 import io.davit.kubelet.access.PodContainers;
 import io.davit.kubelet.configuration.ContainerEnvironment;
 import io.davit.network.policy.DestinationPort;
-import io.davit.operator.runtime.match.PodRequests;
+import io.davit.scheduler.predicates.PodRequests;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

@@ -1,11 +1,11 @@
 package io.davit.kubelet.admission;
 
-import static io.davit.operator.runtime.match.PodRequests.CPU;
-import static io.davit.operator.runtime.match.PodRequests.MEMORY;
+import static io.davit.scheduler.predicates.PodRequests.CPU;
+import static io.davit.scheduler.predicates.PodRequests.MEMORY;
 
-import io.davit.operator.runtime.match.NodeMatcher;
-import io.davit.operator.runtime.match.PodRequests;
-import io.davit.operator.runtime.match.Taints;
+import io.davit.scheduler.predicates.NodeMatcher;
+import io.davit.scheduler.predicates.PodRequests;
+import io.davit.scheduler.predicates.Taints;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.davit.kubelet.admission;
 
-import io.davit.operator.runtime.match.HostPort;
-import io.davit.operator.runtime.match.PodRequests;
+import io.davit.scheduler.predicates.HostPort;
+import io.davit.scheduler.predicates.PodRequests;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.davit.kubelet.eviction;
 
-import io.davit.operator.runtime.match.PodRequests;
+import io.davit.scheduler.predicates.PodRequests;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.Collection;

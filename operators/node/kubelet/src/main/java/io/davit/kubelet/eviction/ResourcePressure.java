@@ -2,7 +2,7 @@ package io.davit.kubelet.eviction;
 
 import io.davit.kubelet.access.PodContainers;
 import io.davit.kubelet.access.ResourceUsage;
-import io.davit.operator.runtime.match.PodRequests;
+import io.davit.scheduler.predicates.PodRequests;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;

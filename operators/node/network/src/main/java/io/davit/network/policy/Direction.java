@@ -1,6 +1,6 @@
 package io.davit.network.policy;
 
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
@@ -17,7 +17,8 @@ public enum Direction {
         NetworkPolicySpec spec = policy.getSpec();
         // An omitted selector is empty, and selects all pods.
         boolean selected = spec.getPodSelector() == null
-                || Selectors.match(spec.getPodSelector(), pod.getMetadata().getLabels());
+                || LabelSelectors.matches(
+                        spec.getPodSelector(), pod.getMetadata().getLabels());
         return selected && types(spec).contains(name());
     }
 

@@ -3,7 +3,7 @@ package io.davit.network.policy;
 import io.davit.model.name.Cidr;
 import io.davit.model.name.Ip;
 import io.davit.network.state.NetworkState;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.networking.v1.IPBlock;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
@@ -41,10 +41,10 @@ record NetworkPolicyRule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> 
         String theirs = pod.getMetadata().getNamespace();
         boolean place = wanted.getNamespaceSelector() == null
                 ? theirs.equals(namespace)
-                : Selectors.match(wanted.getNamespaceSelector(), network.labelsOfNamespace(theirs));
+                : LabelSelectors.matches(wanted.getNamespaceSelector(), network.labelsOfNamespace(theirs));
         return place
                 && (wanted.getPodSelector() == null
-                        || Selectors.match(
+                        || LabelSelectors.matches(
                                 wanted.getPodSelector(), pod.getMetadata().getLabels()));
     }
 

@@ -2,8 +2,8 @@ package io.davit.scheduler.plugin.devices;
 
 import io.davit.cel.Value;
 import io.davit.operator.cache.Key;
-import io.davit.operator.runtime.match.Taints;
 import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.predicates.Taints;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.TaintBuilder;
 import io.fabric8.kubernetes.api.model.TolerationBuilder;

@@ -1,7 +1,7 @@
 package io.davit.scheduler.plugin.devices;
 
-import io.davit.operator.runtime.match.NodeMatcher;
 import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.predicates.NodeMatcher;
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.resource.v1.Device;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;

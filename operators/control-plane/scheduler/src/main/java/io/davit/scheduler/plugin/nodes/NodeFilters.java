@@ -1,12 +1,12 @@
 package io.davit.scheduler.plugin.nodes;
 
-import io.davit.operator.runtime.match.NodeMatcher;
-import io.davit.operator.runtime.match.Taints;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.plugin.FilterPlugin;
 import io.davit.scheduler.plugin.FilterPlugin.Check;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.davit.scheduler.predicates.NodeMatcher;
+import io.davit.scheduler.predicates.Taints;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.TaintBuilder;
 import java.util.ArrayList;

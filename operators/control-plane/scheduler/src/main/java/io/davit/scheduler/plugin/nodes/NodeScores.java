@@ -1,13 +1,13 @@
 package io.davit.scheduler.plugin.nodes;
 
-import io.davit.operator.runtime.match.NodeMatcher;
-import io.davit.operator.runtime.match.PodRequests;
-import io.davit.operator.runtime.match.Taints;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.configuration.ProfileSettings.Packing;
 import io.davit.scheduler.plugin.ScorePlugin;
+import io.davit.scheduler.predicates.NodeMatcher;
+import io.davit.scheduler.predicates.PodRequests;
+import io.davit.scheduler.predicates.Taints;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.PreferredSchedulingTerm;
 import java.util.Arrays;

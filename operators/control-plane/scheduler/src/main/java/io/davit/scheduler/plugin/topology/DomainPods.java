@@ -1,14 +1,14 @@
 package io.davit.scheduler.plugin.topology;
 
-import io.davit.operator.runtime.match.NodeMatcher;
-import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.match.Taints;
+import io.davit.operator.client.LabelSelectors;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodIndex.Located;
 import io.davit.scheduler.cluster.PodIndex.Siblings;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.plugin.nodes.NodeFilters;
+import io.davit.scheduler.predicates.NodeMatcher;
+import io.davit.scheduler.predicates.Taints;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import java.util.HashMap;
@@ -124,6 +124,6 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
     static boolean matches(TopologySpreadConstraint constraint, PodInfo pod, PodInfo other) {
         return other.namespace().equals(pod.namespace())
                 && !other.isLeaving()
-                && Selectors.match(constraint.getLabelSelector(), other.labels());
+                && LabelSelectors.matches(constraint.getLabelSelector(), other.labels());
     }
 }

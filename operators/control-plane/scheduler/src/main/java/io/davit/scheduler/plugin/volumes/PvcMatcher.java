@@ -1,6 +1,6 @@
 package io.davit.scheduler.plugin.volumes;
 
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -47,7 +47,7 @@ final class PvcMatcher {
                         == isBlock(volume.getSpec().getVolumeMode())
                 && volume.getSpec().getAccessModes().containsAll(claim.getSpec().getAccessModes())
                 && (claim.getSpec().getSelector() == null
-                        || Selectors.match(
+                        || LabelSelectors.matches(
                                 claim.getSpec().getSelector(),
                                 volume.getMetadata().getLabels()));
     }

@@ -1,11 +1,11 @@
 package io.davit.scheduler.plugin.volumes;
 
 import io.davit.operator.cache.Key;
-import io.davit.operator.runtime.match.NodeMatcher;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.davit.scheduler.predicates.NodeMatcher;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.TopologySelectorTerm;
@@ -126,7 +126,7 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
             PersistentVolumeClaim claim, StorageClass storage, NodeInfo node, ClusterSnapshot cluster) {
         return cluster.known().capacities().all().stream()
                 .filter(each -> storage.getMetadata().getName().equals(each.getStorageClassName()))
-                .filter(each -> Selectors.match(each.getNodeTopology(), node.labels()))
+                .filter(each -> LabelSelectors.matches(each.getNodeTopology(), node.labels()))
                 .flatMap(
                         each -> Optional.ofNullable(each.getMaximumVolumeSize())
                                 .or(() -> Optional.ofNullable(each.getCapacity()))

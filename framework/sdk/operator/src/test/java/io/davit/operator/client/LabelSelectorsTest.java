@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.match;
+package io.davit.operator.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,25 +9,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SelectorsTest {
+class LabelSelectorsTest {
 
     @Test
     void readsLabelsAndExpressions() {
-        LabelSelector selector = Selectors.parse("app=web,tier in (front,back),!old,app!=db");
+        LabelSelector selector = LabelSelectors.parse("app=web,tier in (front,back),!old,app!=db");
 
         assertThat(selector.getMatchLabels()).isEqualTo(Map.of("app", "web"));
-        assertThat(Selectors.format(selector)).isEqualTo("app=web,app notin (db),!old,tier in (back,front)");
+        assertThat(LabelSelectors.format(selector)).isEqualTo("app=web,app notin (db),!old,tier in (back,front)");
     }
 
     @Test
     void twoValuesOfOneLabelMatchNothing() {
-        assertThat(Selectors.match(Selectors.parse("app=web,app=db"), Map.of("app", "web")))
+        assertThat(LabelSelectors.matches(LabelSelectors.parse("app=web,app=db"), Map.of("app", "web")))
                 .isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"=web", "app in", "a b", "app=(web)", "app=web,", "app=a/b", "size>1"})
     void refusesWhatIsNoSelector(String text) {
-        assertThatThrownBy(() -> Selectors.parse(text)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> LabelSelectors.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.match;
+package io.davit.scheduler.predicates;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;

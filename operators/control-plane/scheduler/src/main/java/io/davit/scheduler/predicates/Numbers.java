@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.match;
+package io.davit.scheduler.predicates;
 
 import java.util.function.IntPredicate;
 
