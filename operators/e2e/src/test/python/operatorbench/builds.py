@@ -1,10 +1,12 @@
-"""Builds the two operators."""
+"""Builds the programs."""
 
+import functools
 import json
 import os
 import re
 import shutil
 import tempfile
+from collections.abc import Callable
 from pathlib import Path
 
 from .commands import CHECKOUT, TEST_SOURCES, run
@@ -29,12 +31,14 @@ def build_go() -> Program:
     return Program(binary, [str(binary)], WORK, {})
 
 
-def build_davit(java_options: list[str], aot_cache: bool) -> Program:
-    """Creates a project and runs the commands of its Dockerfile, without a container."""
+def build_davit(java_options: list[str], aot_cache: bool, overlay: str | None = None) -> Program:
+    """Creates a project and runs the commands of its Dockerfile, without a container. The overlay names additional sources."""
     image = WORK / "image"
     for directory in PROJECT, image:
         shutil.rmtree(directory, ignore_errors=True)
     run(CHECKOUT / "davit", "new", PROJECT)
+    if overlay:
+        shutil.copytree(TEST_SOURCES / "projects" / overlay, PROJECT, dirs_exist_ok=True)
     run("./mvnw", "-q", "package", "-Dmaven.test.skip", cwd=PROJECT)
     (jar,) = PROJECT.glob("target/*.jar")
 
@@ -54,9 +58,35 @@ def build_davit(java_options: list[str], aot_cache: bool) -> Program:
     return Program(jar, entrypoint, directory, {**LEADER_ELECTION, "JAVA_TOOL_OPTIONS": _chart_options()})
 
 
-def generated_crd() -> bytes:
-    (crd,) = PROJECT.glob("target/classes/META-INF/fabric8/*.yml")
-    return crd.read_bytes()
+def build_josdk(davit: Program) -> Program:
+    """It gets Davit's memory limit, but no AOT cache or other flags."""
+    java = davit.command[0]
+    jar = _build_peers(java)
+    return Program(jar.parents[1] / "target" / jar.name, [java, "-jar", str(jar)], jar.parent, {"JAVA_TOOL_OPTIONS": _chart_options()})
+
+
+def build_baseline(davit: Program, train: Callable[[Program], None]) -> Program:
+    """It gets Davit's JVM flags, and an AOT cache from a run against an API server."""
+    josdk = build_josdk(davit)
+    java = [davit.command[0], f"@{davit.directory}/jvm.options", "-XX:+UseSerialGC", "-cp", josdk.command[-1]]
+    main, configuration, cache = "com.example.peer.Baseline", "-XX:AOTConfiguration=baseline.conf", "-XX:AOTCache=baseline.aot"
+    train(josdk._replace(command=[*java, "-XX:AOTMode=record", configuration, main], environment={}))
+    run(*java, "-XX:AOTMode=create", configuration, cache, cwd=josdk.directory)
+    return josdk._replace(command=[*java, cache, main])
+
+
+@functools.cache
+def _build_peers(java: str) -> Path:
+    project = WORK / "peers"
+    shutil.rmtree(project, ignore_errors=True)
+    shutil.copytree(TEST_SOURCES / "projects" / "benchmark-peers", project)
+    run(CHECKOUT / "mvnw", "-q", "-f", project / "pom.xml", "package", cwd=project)
+    run(java, "-Djarmode=tools", "-jar", "target/peer-1.jar", "extract", "--destination", "extracted", cwd=project)
+    return project / "extracted/peer-1.jar"
+
+
+def generated_crds() -> list[bytes]:
+    return [crd.read_bytes() for crd in PROJECT.glob("target/classes/META-INF/fabric8/*.yml")]
 
 
 def _chart_options() -> str:

@@ -1,12 +1,11 @@
 """Records the classes that an operator loads after Spring's context refresh, for training runs."""
 
 import re
-import socket
 import urllib.request
 
 from .cluster import CORE, Cluster
 from .commands import CHECKOUT
-from .process import Operator, Program
+from .process import Operator, Program, with_endpoints
 
 CLASS_LIST = CHECKOUT / "framework/sdk/operator/src/main/resources/io/davit/operator/runtime/boot/runtime-classes.txt"
 HEADER = "# Generated: see \"Training runs\" in CONTRIBUTING.md.\n"
@@ -17,20 +16,14 @@ GENERATED_OR_APPLICATION = re.compile(r"/|\$\$|\$Proxy\d|^com\.example\.")
 
 
 def update(cluster: Cluster, program: Program) -> None:
-    with socket.create_server(("127.0.0.1", 0)) as probe:
-        port = probe.getsockname()[1]
-    endpoints = {
-        "MANAGEMENT_SERVER_PORT": str(port),
-        "MANAGEMENT_ENDPOINT_HEALTH_PROBES_ENABLED": "true",
-        "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE": "health,prometheus",
-    }
+    program, actuator = with_endpoints(program)
     html = cluster.watch(CORE + "/configmaps", lambda config_map: config_map.get("data", {}).get("index.html"))
     cluster.create_page("first")
-    with Operator(cluster, program._replace(environment=program.environment | endpoints)) as operator:
+    with Operator(cluster, program) as operator:
         operator.wait_for(lambda: html.get("first"))
         operator.wait_until_idle()
         for endpoint in "health/liveness", "health/readiness", "prometheus":
-            urllib.request.urlopen(f"http://127.0.0.1:{port}/actuator/{endpoint}").close()
+            urllib.request.urlopen(actuator + endpoint).close()
         names = [line.split()[0] for line in (program.directory / LOG).read_text().splitlines()]
     runtime = {name for name in names[names.index(FIRST_AFTER_REFRESH) :] if not GENERATED_OR_APPLICATION.search(name)}
     CLASS_LIST.write_text(HEADER + "".join(name + "\n" for name in sorted(runtime)))

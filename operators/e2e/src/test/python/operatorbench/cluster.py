@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any, Self
 
 from .commands import run
-from .servers import Server
+from .servers import CONTROL_PLANE, Server
 
 Json = Any
 
@@ -40,21 +40,22 @@ class Cluster:
         self._address = self._token = self._ca = ""
 
     @contextlib.contextmanager
-    def running(self, server: Server, crd: bytes) -> Iterator[Self]:
+    def running(self, server: Server, crds: list[bytes]) -> Iterator[Self]:
         shutil.rmtree(self.directory, ignore_errors=True)
         self.directory.mkdir(parents=True)
         (self.directory / "audit.json").write_text(json.dumps(AUDIT_POLICY))
         with server(self.directory) as kubeconfig:
-            self._prepare(kubeconfig, crd)
+            self._prepare(kubeconfig, crds)
             yield self
 
-    def _prepare(self, kubeconfig: Path, crd: bytes) -> None:
+    def _prepare(self, kubeconfig: Path, crds: list[bytes]) -> None:
         config = json.loads(run("kubectl", "--kubeconfig", kubeconfig, "config", "view", "--flatten", "-o", "json"))
         self._address = urllib.parse.urlsplit(config["clusters"][0]["cluster"]["server"]).netloc
         self._ca = base64.b64decode(config["clusters"][0]["cluster"]["certificate-authority-data"]).decode()
         self._token = config["users"][0]["user"]["token"]
 
-        self.call("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", crd, "application/yaml")
+        for crd in crds:
+            self.call("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", crd, "application/yaml")
         time.sleep(6)  # kube-apiserver delays create requests during a CRD's first five seconds
         self.call("POST", CORE + "/serviceaccounts", {"metadata": {"name": "operator"}})
         binding = {
@@ -65,6 +66,11 @@ class Cluster:
         self.call("POST", "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", binding)
         token = self.call("POST", CORE + "/serviceaccounts/operator/token", {"spec": {"expirationSeconds": 86400}})["status"]["token"]
         self.operator_kubeconfig.write_text(kubeconfig.read_text().replace(self._token, token))
+
+    def restart(self, signal: str) -> None:
+        """Restarts kube-apiserver. Only the calling thread reconnects."""
+        run(CONTROL_PLANE, "restart", self.directory, signal)
+        self._local.expiry = 0
 
     def call(self, method: str, path: str, body: Json = None, content_type: str = "application/json") -> Json:
         return json.load(self._send(method, path, body, content_type))

@@ -2,6 +2,7 @@
 
 import contextlib
 import os
+import socket
 import subprocess
 import sys
 import time
@@ -23,6 +24,18 @@ class Program(NamedTuple):
     environment: dict[str, str]
 
 
+def with_endpoints(program: Program) -> tuple[Program, str]:
+    """Configures probes and metrics as the chart does, and also returns their base URL."""
+    with socket.create_server(("127.0.0.1", 0)) as probe:
+        port = probe.getsockname()[1]
+    endpoints = {
+        "MANAGEMENT_SERVER_PORT": str(port),
+        "MANAGEMENT_ENDPOINT_HEALTH_PROBES_ENABLED": "true",
+        "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE": "health,prometheus",
+    }
+    return program._replace(environment=program.environment | endpoints), f"http://127.0.0.1:{port}/actuator/"
+
+
 class Operator:
     def __init__(self, cluster: Cluster, program: Program) -> None:
         self._log = cluster.directory / "operator.log"
@@ -30,6 +43,10 @@ class Operator:
         with self._log.open("a") as log:
             environment = {**program.environment, "KUBECONFIG": str(cluster.operator_kubeconfig)}
             self._process = subprocess.Popen(program.command, cwd=program.directory, stdout=log, stderr=log, env=environment)
+
+    @property
+    def pid(self) -> int:
+        return self._process.pid
 
     def __enter__(self) -> Self:
         return self
@@ -57,11 +74,11 @@ class Operator:
         return result
 
     def wait_until_idle(self) -> None:
-        """Waits for three seconds with almost no CPU usage, or longer under CPU contention."""
+        """Waits for a moment with almost no CPU usage."""
 
         def is_idle() -> bool:
             before = self.cpu_seconds()
-            seconds = min(10, 3 + os.getloadavg()[0] // (os.cpu_count() or 1))
+            seconds = 1.5
             time.sleep(seconds)
             return self.cpu_seconds() - before < 0.015 * seconds
 

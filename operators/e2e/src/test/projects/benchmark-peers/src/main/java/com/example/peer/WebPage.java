@@ -1,0 +1,61 @@
+package com.example.peer;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.Map;
+
+/** The resource of {@code davit new}, and its three dependents. */
+@Group("example.com")
+@Version("v1")
+public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implements Namespaced {
+    static final String PART = "webpages.example.com/part";
+
+    public record Spec(String html) {}
+
+    public record Status(String url) {}
+
+    ConfigMap html() {
+        return new ConfigMapBuilder().withMetadata(part("html")).addToData("index.html", getSpec().html()).build();
+    }
+
+    Deployment server() {
+        return new DeploymentBuilder().withMetadata(part("server")).withNewSpec()
+                .withNewSelector().withMatchLabels(labels()).endSelector()
+                .withNewTemplate().withNewMetadata().withLabels(labels()).endMetadata().withNewSpec()
+                .addNewContainer().withName("nginx").withImage("nginx:1.29")
+                .addNewVolumeMount().withName("html").withMountPath("/usr/share/nginx/html").endVolumeMount().endContainer()
+                .addNewVolume().withName("html").withNewConfigMap().withName(getMetadata().getName()).endConfigMap().endVolume()
+                .endSpec().endTemplate().endSpec().build();
+    }
+
+    Service service() {
+        return new ServiceBuilder().withMetadata(part("service"))
+                .withNewSpec().withSelector(labels()).addNewPort().withPort(80).withProtocol("TCP").endPort().endSpec().build();
+    }
+
+    WebPage statusPatch() {
+        WebPage patch = new WebPage();
+        patch.setMetadata(new ObjectMetaBuilder().withName(getMetadata().getName()).withNamespace(getMetadata().getNamespace()).build());
+        patch.setStatus(new Status("http://" + getMetadata().getName()));
+        return patch;
+    }
+
+    private Map<String, String> labels() {
+        return Map.of("webpages.example.com/name", getMetadata().getName());
+    }
+
+    private ObjectMeta part(String part) {
+        return new ObjectMetaBuilder().withName(getMetadata().getName()).withNamespace(getMetadata().getNamespace())
+                .withLabels(labels()).addToLabels(PART, part).build();
+    }
+}
