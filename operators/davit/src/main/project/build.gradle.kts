@@ -47,11 +47,6 @@ dependencies {
     implementation("com.fasterxml.jackson.module:jackson-module-kotlin")
 #end
 
-    // The web server for health probes and metrics. Spring MVC works too.
-    implementation("org.springframework.boot:spring-boot-starter-webflux") {
-        // Only HTTP/3 needs these 12 MB of native libraries.
-        exclude("io.netty", "netty-codec-native-quic")
-    }
 
     // An embedded API server and live reload. They are excluded from the packaged jar.
     developmentOnly("io.davit:davit-development")

@@ -66,18 +66,6 @@
     </dependency>
 #end
 
-    <!-- The web server for health probes and metrics. Spring MVC works too. -->
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-webflux</artifactId>
-      <exclusions>
-        <!-- Only HTTP/3 needs these 12 MB of native libraries. -->
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-codec-native-quic</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
 
     <!-- For development: an embedded API server and live reload. Optional dependencies are excluded from the packaged jar. -->
     <dependency>

@@ -79,7 +79,11 @@ public class AdmissionApplication {
     public static SpringApplicationBuilder builder(Class<?>... more) {
         return new SpringApplicationBuilder(AdmissionApplication.class)
                 .sources(more)
-                .properties(NAME, "spring.main.banner-mode=off", "server.port=8081");
+                .properties(
+                        NAME,
+                        "spring.main.banner-mode=off",
+                        "server.port=8081",
+                        "davit.management-server.enabled=true");
     }
 
     @Bean

@@ -1,12 +1,13 @@
 package io.davit.admission.application;
 
 import io.davit.model.json.Json;
+import io.davit.operator.runtime.management.ManagementRoute;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -18,7 +19,9 @@ import org.springframework.web.bind.annotation.RestController;
  * pod's loopback address, which requires permission for {@code kubectl port-forward}.
  */
 @RestController
-final class ReportRoutes {
+final class ReportRoutes implements ManagementRoute {
+
+    private static final String PATH = "/policyreports";
 
     private final BackgroundScan scan;
 
@@ -26,16 +29,28 @@ final class ReportRoutes {
         this.scan = scan;
     }
 
-    @GetMapping("/policyreports")
-    ResponseEntity<byte[]> reports(ServerHttpRequest request) {
-        if (!isLocal(request.getRemoteAddress())) {
-            return text(HttpStatus.FORBIDDEN, "reports are only served through kubectl port-forward");
+    @Override
+    public String path() {
+        return PATH;
+    }
+
+    @Override
+    public WebEndpointResponse<byte[]> get(@Nullable InetSocketAddress client) {
+        if (!isLocal(client)) {
+            return text(403, "reports are only served through kubectl port-forward");
         }
         return scan.last()
-                .map(reports -> ResponseEntity.ok()
-                        .contentType(MediaType.APPLICATION_JSON)
-                        .body(Json.bytes(reports.toJson())))
-                .orElseGet(() -> text(HttpStatus.SERVICE_UNAVAILABLE, "no scan has completed yet"));
+                .map(reports -> new WebEndpointResponse<>(Json.bytes(reports.toJson()), MediaType.APPLICATION_JSON))
+                .orElseGet(() -> text(503, "no scan has completed yet"));
+    }
+
+    /** Serves the reports in a custom build with WebFlux. */
+    @GetMapping(PATH)
+    ResponseEntity<byte[]> reports(ServerHttpRequest request) {
+        WebEndpointResponse<byte[]> response = get(request.getRemoteAddress());
+        return ResponseEntity.status(response.getStatus())
+                .header("Content-Type", String.valueOf(response.getContentType()))
+                .body(response.getBody());
     }
 
     /** Does not accept the whole loopback range, because service mesh sidecars forward remote requests from it. */
@@ -46,9 +61,7 @@ final class ReportRoutes {
                 && (address instanceof Inet6Address || address.getHostAddress().equals("127.0.0.1"));
     }
 
-    private static ResponseEntity<byte[]> text(HttpStatus status, String line) {
-        return ResponseEntity.status(status)
-                .contentType(MediaType.TEXT_PLAIN)
-                .body((line + "\n").getBytes(StandardCharsets.UTF_8));
+    private static WebEndpointResponse<byte[]> text(int status, String line) {
+        return new WebEndpointResponse<>((line + "\n").getBytes(StandardCharsets.UTF_8), status, MediaType.TEXT_PLAIN);
     }
 }

@@ -31,7 +31,11 @@ public class BackupApplication {
 
     static SpringApplicationBuilder builder() {
         return new SpringApplicationBuilder(BackupApplication.class)
-                .properties("spring.application.name=davit-backup", "spring.main.banner-mode=off", "server.port=8081")
+                .properties(
+                        "spring.application.name=davit-backup",
+                        "spring.main.banner-mode=off",
+                        "server.port=8081",
+                        "davit.management-server.enabled=true")
                 // It logs a stack trace if an exec session ends during a write. RunningCommand reports real failures.
                 .properties("logging.level.io.fabric8.kubernetes.client.vertx.VertxWebSocket=off")
                 // The Azure SDK logs failed requests, whose URL may contain a SAS token. Conditions report them.

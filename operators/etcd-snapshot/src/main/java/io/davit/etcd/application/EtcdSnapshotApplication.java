@@ -33,7 +33,8 @@ public class EtcdSnapshotApplication {
                 .properties(
                         "spring.application.name=davit-etcd-snapshot",
                         "spring.main.banner-mode=off",
-                        "server.port=8081")
+                        "server.port=8081",
+                        "davit.management-server.enabled=true")
                 // The Azure SDK logs failed requests, whose URL may contain a SAS token. Conditions report them.
                 .properties("logging.level.com.azure=off", "logging.level.com.microsoft.aad=off");
     }

@@ -36,7 +36,11 @@ public class HpaApplication {
     /** Returns the application's builder, to which a custom build can add {@link TriggerSource} beans. */
     public static SpringApplicationBuilder builder() {
         return new SpringApplicationBuilder(HpaApplication.class)
-                .properties("spring.application.name=davit-hpa", "spring.main.banner-mode=off", "server.port=8081");
+                .properties(
+                        "spring.application.name=davit-hpa",
+                        "spring.main.banner-mode=off",
+                        "server.port=8081",
+                        "davit.management-server.enabled=true");
     }
 
     @Bean

@@ -241,7 +241,7 @@ class HpaApplicationTest {
     void waitsUntilNobodyElseScales(CapturedOutput log) throws Exception {
         await("started", operators::isQuiet);
         assertThat(replicas("web")).isEqualTo(5);
-        assertThat(log).contains("Netty started").doesNotContain("Exception");
+        assertThat(log).contains("Management server started").doesNotContain("Exception");
         assertThat(canary().getStatus().getConditions())
                 .as("GitOps tools see it as healthy")
                 .singleElement()

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +75,10 @@ record GeneratorSettings(
     static GeneratorSettings of(Map<String, String> given, ClassLoader loader) {
         refuseUnknown(given);
         String name = given.getOrDefault("name", "operator");
+        boolean probes = WebServer.isIn(
+                loader,
+                Stream.concat(paths(given, "classes").stream(), paths(given, "sources").stream())
+                        .toList());
         return new GeneratorSettings(
                 paths(given, "classes"),
                 paths(given, "libraries"),
@@ -95,8 +100,8 @@ record GeneratorSettings(
                         given.getOrDefault("version", "0.0.0"),
                         given.getOrDefault("description", ""),
                         given.getOrDefault("image", name),
-                        WebServer.isIn(loader),
-                        WebServer.servesMetrics(loader),
+                        probes,
+                        probes && WebServer.hasPrometheus(loader),
                         given.containsKey("kubeVersion")
                                 ? KubeVersion.parse(given.get("kubeVersion"))
                                 : KubeVersion.OLDEST));

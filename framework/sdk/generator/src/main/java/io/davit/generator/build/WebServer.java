@@ -1,5 +1,7 @@
 package io.davit.generator.build;
 
+import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Detects whether an application serves Spring Boot's health and Prometheus endpoints. */
@@ -11,14 +13,25 @@ final class WebServer {
 
     private WebServer() {}
 
-    static boolean servesMetrics(ClassLoader loader) {
-        return isIn(loader) && loader.getResource(PROMETHEUS) != null;
+    static boolean hasPrometheus(ClassLoader loader) {
+        return loader.getResource(PROMETHEUS) != null;
     }
 
-    static boolean isIn(ClassLoader loader) {
-        return loader.getResource(ACTUATOR) != null
-                && Stream.of("servlet/DispatcherServlet", "reactive/DispatcherHandler")
-                        .anyMatch(
-                                handler -> loader.getResource("org/springframework/web/" + handler + ".class") != null);
+    /** @param roots the directories of the application's configuration files */
+    static boolean isIn(ClassLoader loader, List<Path> roots) {
+        return loader.getResource(ACTUATOR) != null && (hasWebFramework(loader) || hasManagementServer(roots));
+    }
+
+    private static boolean hasManagementServer(List<Path> roots) {
+        try {
+            return Boolean.parseBoolean(new ApplicationProperties(roots).get("davit.management-server.enabled", ""));
+        } catch (IllegalArgumentException e) {
+            return false; // reported when the chart is generated
+        }
+    }
+
+    private static boolean hasWebFramework(ClassLoader loader) {
+        return Stream.of("servlet/DispatcherServlet", "reactive/DispatcherHandler")
+                .anyMatch(handler -> loader.getResource("org/springframework/web/" + handler + ".class") != null);
     }
 }

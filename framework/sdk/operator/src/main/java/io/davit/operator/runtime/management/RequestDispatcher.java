@@ -1,0 +1,136 @@
+package io.davit.operator.runtime.management;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.core.io.Resource;
+import org.springframework.util.MimeTypeUtils;
+
+/** Calls the route for a request, writes its response, and records {@code http.server.requests} as Spring does. */
+final class RequestDispatcher {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
+    private static final List<String> OUTCOMES =
+            List.of("INFORMATIONAL", "SUCCESS", "REDIRECTION", "CLIENT_ERROR", "SERVER_ERROR");
+    private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
+    private static final int CHUNK_SIZE = 65536;
+
+    private final List<Route> routes;
+    private final ObservationRegistry observations;
+    private final ObjectMapper json = new ObjectMapper()
+            .registerModules(new JavaTimeModule(), new Jdk8Module())
+            .disable(
+                    SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+                    SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS,
+                    SerializationFeature.FAIL_ON_EMPTY_BEANS);
+
+    RequestDispatcher(List<Route> routes, ObservationRegistry observations) {
+        this.routes = routes;
+        this.observations = observations;
+    }
+
+    /** Blocks until the response is written. */
+    void dispatch(HttpServerRequest request, Buffer body) {
+        String method = request.method().name();
+        Observation observation = Observation.createNotStarted("http.server.requests", observations)
+                .lowCardinalityKeyValue("method", METHODS.contains(method) ? method : "UNKNOWN")
+                .lowCardinalityKeyValue("uri", "UNKNOWN")
+                .lowCardinalityKeyValue("exception", "none");
+        HttpServerResponse response = request.response();
+        tagStatus(observation, response).start();
+        try {
+            write(route(request, body, observation), response);
+        } catch (IOException | RuntimeException e) {
+            observation
+                    .error(e)
+                    .lowCardinalityKeyValue("exception", e.getClass().getSimpleName());
+            if (response.headWritten() || response.closed()) {
+                request.connection().close();
+            } else {
+                LOG.error("{} {} failed", method, request.path(), e);
+                response.setStatusCode(500).end();
+            }
+        } finally {
+            tagStatus(observation, response).stop();
+        }
+    }
+
+    private static Observation tagStatus(Observation observation, HttpServerResponse response) {
+        int status = response.getStatusCode();
+        return observation
+                .lowCardinalityKeyValue("status", String.valueOf(status))
+                .lowCardinalityKeyValue("outcome", OUTCOMES.get(Math.clamp(status / 100, 1, OUTCOMES.size()) - 1));
+    }
+
+    private WebEndpointResponse<?> route(HttpServerRequest request, Buffer body, Observation observation) {
+        List<String> path;
+        try {
+            path = PathTemplate.decode(Objects.requireNonNullElse(request.path(), ""));
+            request.params();
+        } catch (IllegalArgumentException e) {
+            return new WebEndpointResponse<>("invalid percent-encoding in the URL", 400, MimeTypeUtils.TEXT_PLAIN);
+        }
+        String method = request.method().equals(HttpMethod.HEAD)
+                ? "GET"
+                : request.method().name();
+        int status = 404;
+        for (Route route : routes) {
+            Optional<Map<String, Object>> variables = route.path().match(path);
+            if (variables.isPresent()) {
+                if (route.method().equals(method)) {
+                    observation.lowCardinalityKeyValue("uri", route.path().toString());
+                    return route.handler().handle(request, variables.get(), body);
+                }
+                status = 405;
+            }
+        }
+        return new WebEndpointResponse<>(status);
+    }
+
+    private void write(WebEndpointResponse<?> result, HttpServerResponse response) throws IOException {
+        response.setStatusCode(result.getStatus())
+                .putHeader(
+                        "Content-Type",
+                        Objects.toString(result.getContentType(), MimeTypeUtils.APPLICATION_JSON_VALUE));
+        switch (result.getBody()) {
+            case null -> response.end();
+            case String text -> response.end(text);
+            case byte[] bytes -> response.end(Buffer.buffer(bytes));
+            case Resource resource -> stream(resource, response);
+            case Object value -> response.end(Buffer.buffer(json.writeValueAsBytes(value)));
+        }
+    }
+
+    /** Waits for each chunk, because a heap dump does not fit into memory. */
+    private static void stream(Resource resource, HttpServerResponse response) throws IOException {
+        try (InputStream source = resource.getInputStream()) {
+            response.setChunked(true);
+            for (byte[] chunk = source.readNBytes(CHUNK_SIZE);
+                    chunk.length > 0;
+                    chunk = source.readNBytes(CHUNK_SIZE)) {
+                response.write(Buffer.buffer(chunk))
+                        .toCompletionStage()
+                        .toCompletableFuture()
+                        .join();
+            }
+            response.end();
+        }
+    }
+}
