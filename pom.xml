@@ -116,6 +116,7 @@
     <protoc.version>4.36.2</protoc.version>
     <commonmark.version>0.29.0</commonmark.version>
     <archunit.version>1.5.1</archunit.version>
+    <jimfs.version>1.3.1</jimfs.version>
     <rgxgen.version>2.0</rgxgen.version>
     <kube-api-test.version>7.6.1</kube-api-test.version>
     <!-- matches the Vert.x release that the Kubernetes client depends on -->
@@ -198,6 +199,11 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>${jimfs.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

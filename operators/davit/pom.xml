@@ -19,6 +19,9 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- For projects that davit new creates from a CRD. -->
     <java-generator.version>7.7.0</java-generator.version>
+    <maven-wrapper.version>3.3.4</maven-wrapper.version>
+    <!-- Where new projects download Maven: the first repository of this build, by default Maven Central. -->
+    <maven-wrapper.repository>${project.repositories[0].url}</maven-wrapper.repository>
   </properties>
 
   <dependencies>
@@ -296,6 +299,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>com.google.jimfs</groupId>
+      <artifactId>jimfs</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -303,13 +311,14 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <!-- The project template for ./davit new, with Davit's own Maven wrapper. -->
+      <!-- The project template for ./davit new. -->
       <resource>
         <directory>src/main/project</directory>
         <targetPath>project</targetPath>
         <excludes>
           <exclude>pom.xml</exclude>
           <exclude>build.gradle.kts</exclude>
+          <exclude>.mvn/wrapper/*</exclude>
         </excludes>
       </resource>
       <resource>
@@ -318,6 +327,7 @@
         <includes>
           <include>pom.xml</include>
           <include>build.gradle.kts</include>
+          <include>.mvn/wrapper/*</include>
         </includes>
         <filtering>true</filtering>
       </resource>
@@ -325,9 +335,7 @@
         <directory>../..</directory>
         <targetPath>project</targetPath>
         <includes>
-          <include>mvnw</include>
           <include>.mvn/find-jdk.sh</include>
-          <include>.mvn/wrapper/*</include>
         </includes>
       </resource>
       <resource>
@@ -391,6 +399,19 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <id>maven-wrapper</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifact>org.apache.maven.wrapper:maven-wrapper-distribution:${maven-wrapper.version}:zip:only-script</artifact>
+              <includes>mvnw,mvnw.cmd</includes>
+              <outputDirectory>${project.build.outputDirectory}/wrappers</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
           <!-- The libraries of a new project that are not on this application's class path. -->
           <execution>
             <id>project-libraries</id>

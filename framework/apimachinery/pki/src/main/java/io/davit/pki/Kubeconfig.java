@@ -1,5 +1,6 @@
 package io.davit.pki;
 
+import io.davit.model.file.PortableFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -88,9 +89,12 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
         }
     }
 
-    /** Returns the shell command that makes kubectl use the file. */
+    /** Returns the shell command that makes kubectl use the file. On Windows, it is a PowerShell command. */
     public static String export(Path file) {
         String path = file.toString();
+        if (!PortableFiles.isPosix(file)) {
+            return "$env:KUBECONFIG='" + path.replace("'", "''") + "'";
+        }
         boolean plain = path.chars().allMatch(c -> Character.isLetterOrDigit(c) || "/._-+@:,".indexOf(c) >= 0);
         return "export KUBECONFIG=" + (plain ? path : "'" + path.replace("'", "'\\''") + "'");
     }

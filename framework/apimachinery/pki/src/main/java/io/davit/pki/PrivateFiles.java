@@ -1,20 +1,18 @@
 package io.davit.pki;
 
+import io.davit.model.file.PortableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -23,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** Writes files atomically, readable only by their owner. */
 final class PrivateFiles {
 
-    private static final boolean POSIX =
-            FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
-
     private PrivateFiles() {}
 
     /** Replaces a file with one that is private from its creation and synced before the rename. */
@@ -33,7 +28,9 @@ final class PrivateFiles {
         Path prepared = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(prepared);
         try (FileChannel channel = FileChannel.open(
-                prepared, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), permissions("rw-------"))) {
+                prepared,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PortableFiles.ownerOnlyFile(file))) {
             ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
@@ -53,7 +50,7 @@ final class PrivateFiles {
                 }
             }
         }
-        Files.createDirectory(directory, permissions("rwx------"));
+        Files.createDirectory(directory, PortableFiles.ownerOnlyDirectory(directory));
     }
 
     static boolean holdsAnything(Path directory) throws IOException {
@@ -67,11 +64,11 @@ final class PrivateFiles {
 
     /** Syncs a directory so that a rename in it survives a power failure, if the file system supports that. */
     static void syncDirectory(@Nullable Path directory) {
-        if (directory == null || !POSIX) {
+        if (directory == null) {
             return;
         }
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
+        try {
+            PortableFiles.syncDirectory(directory);
         } catch (IOException notSupported) {
             // Some file systems cannot sync directories. A lost rename is simply repeated at the next start.
             return;
@@ -88,11 +85,5 @@ final class PrivateFiles {
             when other.getReason() != null -> other.getReason() + " (" + other.getFile() + ")";
             default -> String.valueOf(e.getMessage());
         };
-    }
-
-    private static FileAttribute<?>[] permissions(String text) {
-        return POSIX
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text))}
-                : new FileAttribute<?>[0];
     }
 }

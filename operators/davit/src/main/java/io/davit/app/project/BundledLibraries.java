@@ -128,7 +128,7 @@ final class BundledLibraries {
         Files.write(file, content);
         try {
             Files.writeString(
-                    Path.of(file + ".sha1"),
+                    file.resolveSibling(file.getFileName() + ".sha1"),
                     HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(content)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);

@@ -50,7 +50,7 @@ public final class NewCommand implements Callable<Integer> {
             description = "A file with existing CRDs. The build generates classes from them, and ships them unchanged.")
     private @Nullable Path crd;
 
-    @Option(names = "--gradle", description = "Builds with Gradle 9.1 or later instead of Maven.")
+    @Option(names = "--gradle", description = "Builds with Gradle instead of Maven.")
     private boolean gradle;
 
     @Option(names = "--kotlin", description = "Writes the sources in Kotlin instead of Java.")
@@ -74,9 +74,8 @@ public final class NewCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.println("Created project " + names.project() + ". Next steps:");
         out.println();
-        out.println("  cd " + directory);
-        out.println("  " + variant.testCommand());
-        out.println("  " + variant.runCommand());
+        out.println("  cd " + (directory.toString().contains(" ") ? "\"" + directory + "\"" : directory));
+        variant.commands(place.getFileSystem().getSeparator()).forEach(command -> out.println("  " + command));
         out.flush();
         return ExitCode.OK;
     }

@@ -57,6 +57,11 @@ final class ProjectTemplate {
         } else {
             copy(Path.of(root), directory);
         }
+        if (variant.gradle()) {
+            BuildWrappers.writeGradleWrapper(directory);
+        } else {
+            BuildWrappers.writeMavenWrapper(directory);
+        }
     }
 
     /** Returns an existing entry that prevents using the directory, if any. */
@@ -137,13 +142,11 @@ final class ProjectTemplate {
 
     private static void write(Path directory, String path, String text, Map<String, String> replacements)
             throws IOException {
-        // The template stores .gitignore without its dot, because it would be excluded from the jar.
-        Path file = directory.resolve(path.equals("gitignore") ? ".gitignore" : named(path, replacements));
+        // The template stores .gitignore and .gitattributes without the dot, because they would be excluded from the
+        // jar.
+        Path file = directory.resolve(path.startsWith("git") ? "." + path : named(path, replacements));
         Files.createDirectories(Objects.requireNonNull(file.getParent()));
         Files.writeString(file, named(text, replacements));
-        if (text.startsWith("#!") && !file.toFile().setExecutable(true, false)) {
-            throw new IOException(file + " cannot be made executable");
-        }
     }
 
     private static String named(String text, Map<String, String> replacements) {

@@ -27,18 +27,16 @@ record ProjectVariant(boolean gradle, boolean kotlin, List<ExistingCrd> crds, bo
         if (path.endsWith(".gradle.kts")) {
             return gradle;
         }
-        if (path.equals("pom.xml") || path.equals("mvnw") || path.startsWith(".mvn/")) {
+        if (path.equals("pom.xml") || path.startsWith(".mvn/")) {
             return !gradle;
         }
         boolean sample = path.matches(".*/(WebPage|WebPages|WebPagesTest|hello|aggregated)\\.\\w+");
         return !path.endsWith(kotlin ? ".java" : ".kt") && (!sample || crds.isEmpty());
     }
 
-    String testCommand() {
-        return gradle ? "gradle test" : "./mvnw test";
-    }
-
-    String runCommand() {
-        return gradle ? "gradle bootRun" : "./mvnw spring-boot:run";
+    /** Returns the commands that test and run the project, on a system with this name separator. */
+    List<String> commands(String separator) {
+        String wrapper = "." + separator + (gradle ? "gradlew" : "mvnw");
+        return List.of(wrapper + " test", wrapper + (gradle ? " bootRun" : " spring-boot:run"));
     }
 }

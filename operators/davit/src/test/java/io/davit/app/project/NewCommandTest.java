@@ -2,10 +2,14 @@ package io.davit.app.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import io.davit.app.Davit;
+import io.davit.pki.Kubeconfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +27,38 @@ class NewCommandTest {
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
+
+    @Test
+    void writesTheStandardWrappersOnWindows() throws IOException {
+        try (FileSystem windows = Jimfs.newFileSystem(Configuration.windows())) {
+            temp = windows.getPath("C:\\My Projects");
+
+            assertThat(run("C:\\My Projects\\shop")).as(err::toString).isZero();
+            assertThat(run("C:\\My Projects\\cart", "--gradle"))
+                    .as(err::toString)
+                    .isZero();
+
+            assertThat(out.toString()).contains("cd \"C:\\My Projects\\shop\"", ".\\mvnw test", ".\\gradlew test");
+            assertThat(temp.resolve("shop/mvnw"))
+                    .content()
+                    .startsWith("#!/bin/sh\n")
+                    .doesNotContain("\r");
+            assertThat(temp.resolve("shop/mvnw.cmd")).content().contains("Apache Maven Wrapper", "\r\n");
+            assertThat(temp.resolve("shop/.mvn/wrapper/maven-wrapper.properties"))
+                    .content()
+                    .containsPattern("distributionUrl=\\w+:.+/apache-maven-[0-9][^/]+-bin.zip");
+            assertThat(temp.resolve("shop/.gitattributes")).content().contains("*.cmd text eol=crlf");
+            assertThat(files(temp.resolve("cart")))
+                    .contains(
+                            "gradlew",
+                            "gradlew.bat",
+                            "gradle-wrapper.jar",
+                            "gradle-wrapper.properties",
+                            ".gitattributes");
+            assertThat(Kubeconfig.export(temp.resolve("Jo's config")))
+                    .isEqualTo("$env:KUBECONFIG='C:\\My Projects\\Jo''s config'");
+        }
+    }
 
     @Test
     void writesAProjectUnderItsOwnNames() throws IOException {
@@ -95,7 +131,7 @@ class NewCommandTest {
 
         assertThat(run(shop.toString(), "--gradle", "--kotlin")).isEqualTo(ExitCode.OK);
 
-        assertThat(out.toString()).contains("gradle test");
+        assertThat(out.toString()).contains("./gradlew test");
         assertThat(files(shop))
                 .contains("build.gradle.kts", "WebPages.kt", "WebPagesTest.kt", "hello.yaml")
                 .noneMatch(name -> name.endsWith(".java") || name.matches("pom.xml|mvnw|MyKind.*"));
@@ -176,7 +212,7 @@ class NewCommandTest {
     }
 
     private int run(String... arguments) {
-        CommandLine davit = Davit.commandLine();
+        CommandLine davit = Davit.commandLine().registerConverter(Path.class, temp.getFileSystem()::getPath);
         davit.setOut(new PrintWriter(out));
         davit.setErr(new PrintWriter(err));
         return davit.execute(

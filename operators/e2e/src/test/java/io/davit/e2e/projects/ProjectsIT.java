@@ -191,11 +191,17 @@ class ProjectsIT {
     void aKotlinProjectForAnExistingCrdBuildsWithGradle(@TempDir Path directory) throws Exception {
         Terminal author = Checkout.terminal();
         Path crd = Path.of("src/test/resources/caches.yaml").toAbsolutePath();
-        author.run("cd " + directory);
+        author.run("cd " + Files.createDirectory(directory.resolve("My Projects")));
         author.run(Checkout.DAVIT + " new caches --gradle --kotlin --crd " + Terminal.quote(crd));
         author.run("cd caches");
 
-        author.run("gradle --no-daemon --configuration-cache -Dorg.gradle.jvmargs='-Xmx1g -XX:TieredStopAtLevel=1'"
+        // The wrapper downloads the installed Gradle, so that the test needs no other host.
+        author.run("""
+                home=$(dirname "$(dirname "$(realpath "$(command -v gradle)")")")
+                jar --create --no-compress --no-manifest --file %1$s/gradle.zip -C "$home/.." "${home##*/}"
+                sed -i 's|Url=https.*|Url=file://%1$s/gradle.zip|; s/GRADLE_USER_HOME/PROJECT/' gradle/wrapper/*.properties
+                """.formatted(directory));
+        author.run("./gradlew --no-daemon --configuration-cache -Dorg.gradle.jvmargs='-Xmx1g -XX:TieredStopAtLevel=1'"
                 + " -Pkotlin.compiler.execution.strategy=in-process test");
 
         assertThat(author.run("cat build/test-results/test/*.xml")).contains("creates the settings");
@@ -205,6 +211,21 @@ class ProjectsIT {
                 "kubectl kustomize build/davit/manifests")) {
             assertThat(author.run(output)).contains("self.minSize <= self.size", "default: 3", "specReplicasPath");
         }
+    }
+
+    @Test
+    @Order(8)
+    void aProjectWithCrlfFilesBuildsInAPathWithSpaces(@TempDir Path directory) throws Exception {
+        Terminal author = Checkout.authorsTerminal(directory);
+        author.run("./davit new 'My Projects (1)/web-pages'");
+        author.run("cd My Projects (1)/web-pages");
+        author.run("find pom.xml src -type f -exec sed -i 's/$/\\r/' {} +");
+
+        assertThat(author.run("./mvnw package")).containsPattern("Tests run: [1-9]");
+
+        assertThat(author.run("helm template target/davit/chart"))
+                .contains("aggregate-to-edit")
+                .doesNotContain("\r", "\\r");
     }
 
     private static void edit(String file, String old, String replacement) throws IOException {

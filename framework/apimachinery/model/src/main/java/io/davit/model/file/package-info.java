@@ -1,0 +1,5 @@
+/** File operations that differ between operating systems. */
+@NullMarked
+package io.davit.model.file;
+
+import org.jspecify.annotations.NullMarked;

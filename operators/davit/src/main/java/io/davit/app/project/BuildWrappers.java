@@ -1,0 +1,57 @@
+package io.davit.app.project;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.model.file.PortableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.springframework.core.io.ClassPathResource;
+
+/** Writes the standard Maven or Gradle wrapper into a project. */
+final class BuildWrappers {
+
+    /** Gradle selects a toolchain itself, whereas Davit's Maven plugin loads the project's classes into Maven's JVM. */
+    private static final String FIND_JDK = """
+            # Added to the Maven Wrapper: uses an installed JDK 25 if JAVA_HOME is older. Delete the next line to use any JDK.
+            . "$(dirname "$0")/.mvn/find-jdk.sh" && find_jdk25 || exit 1
+            """;
+
+    private BuildWrappers() {}
+
+    static void writeMavenWrapper(Path project) throws IOException {
+        String[] shebangAndBody = read("mvnw").split("\n", 2);
+        writeScript(project.resolve("mvnw"), shebangAndBody[0] + "\n" + FIND_JDK + shebangAndBody[1]);
+        writeBatchFile(project, "mvnw.cmd");
+    }
+
+    static void writeGradleWrapper(Path project) throws IOException {
+        writeScript(project.resolve("gradlew"), read("gradlew"));
+        writeBatchFile(project, "gradlew.bat");
+        Path directory = Files.createDirectories(project.resolve("gradle/wrapper"));
+        Files.write(
+                directory.resolve("gradle-wrapper.jar"),
+                resource("gradle-wrapper.jar").getContentAsByteArray());
+        Files.writeString(directory.resolve("gradle-wrapper.properties"), read("gradle-wrapper.properties"));
+    }
+
+    private static void writeScript(Path file, String text) throws IOException {
+        Files.writeString(file, text);
+        if (PortableFiles.isPosix(file)) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+    }
+
+    private static void writeBatchFile(Path project, String name) throws IOException {
+        Files.writeString(project.resolve(name), read(name).replace("\n", "\r\n"));
+    }
+
+    private static String read(String name) throws IOException {
+        return resource(name).getContentAsString(UTF_8).replace("\r\n", "\n");
+    }
+
+    private static ClassPathResource resource(String name) {
+        return new ClassPathResource("/wrappers/" + name, BuildWrappers.class);
+    }
+}
