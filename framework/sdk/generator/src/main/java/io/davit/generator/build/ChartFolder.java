@@ -38,7 +38,7 @@ final class ChartFolder {
     private static void refuseOthers(Path folder) {
         Path main = folder.resolve(MAIN);
         try {
-            if (Files.exists(main) ? !Files.readString(main).startsWith(MADE) : !isEmpty(folder)) {
+            if (Files.exists(main) ? !TextFileDirectory.text(main).startsWith(MADE) : !isEmpty(folder)) {
                 throw new IllegalArgumentException(
                         "chart: %s contains files that Davit did not generate; use a dedicated directory"
                                 .formatted(folder));

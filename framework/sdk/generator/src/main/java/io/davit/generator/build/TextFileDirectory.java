@@ -6,6 +6,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 
 /** A directory of text files. */
 record TextFileDirectory(Path path) {
+
+    private static final Set<String> FILE_MANAGER_METADATA = Set.of(".DS_Store", "Thumbs.db", "desktop.ini");
 
     /** Returns all files by slash-separated path, or none if the directory does not exist. */
     Map<String, String> read() {
@@ -28,7 +31,8 @@ record TextFileDirectory(Path path) {
         try (Stream<Path> files = Files.walk(path)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String name = path.relativize(file).toString().replace('\\', '/');
-                if (selected.test(name)) {
+                if (selected.test(name)
+                        && !FILE_MANAGER_METADATA.contains(file.getFileName().toString())) {
                     texts.put(name, text(file));
                 }
             }
@@ -38,9 +42,10 @@ record TextFileDirectory(Path path) {
         return texts;
     }
 
+    /** Reads a file as LF-terminated lines without a byte order mark, however Git or an editor saved it. */
     static String text(Path file) {
         try {
-            return Files.readString(file);
+            return Files.readString(file).replaceFirst("\\A\uFEFF", "").replace("\r\n", "\n");
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(file + " is not valid UTF-8 text", e);
         } catch (IOException e) {

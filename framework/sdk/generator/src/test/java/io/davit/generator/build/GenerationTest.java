@@ -81,6 +81,23 @@ class GenerationTest {
     }
 
     @Test
+    void readsFilesAsWindowsAndMacOsSaveThem() throws IOException {
+        write("additions/templates/NOTES.txt", "first\nsecond\n");
+        generate();
+        List<String> generated = files("chart");
+        write("additions/templates/NOTES.txt", "\uFEFFfirst\r\nsecond\r\n");
+        write("chart/Chart.yaml", read("chart/Chart.yaml").replace("\n", "\r\n"));
+        write("definitions/removed.example.com-v1.yml", read(WEB_PAGES).replace("\n", "\r\n"));
+        Files.write(project.resolve("additions/.DS_Store"), new byte[] {0, (byte) 0xff});
+
+        assertThat(generate()).isEmpty();
+
+        assertThat(files("chart")).isEqualTo(generated);
+        assertThat(read("chart/templates/NOTES.txt")).isEqualTo("first\nsecond\n");
+        assertThat(files("definitions")).containsExactly("webpages.example.com-v1.yml");
+    }
+
+    @Test
     void writesDefinitionsAndAChart() throws IOException {
         assertThat(generate()).isEmpty();
 
