@@ -5,6 +5,7 @@ import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.locations.BackupException;
 import io.davit.locations.command.FileProblems;
+import io.davit.model.file.PortableFiles;
 import io.davit.operator.client.KubernetesClients;
 import io.davit.repository.index.Entry;
 import io.davit.repository.restic.VolumeReader;
@@ -15,10 +16,11 @@ import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Exports a run as plain files. Only their owner can read them, because they include Secrets. */
@@ -35,8 +37,7 @@ public final class RunExporter {
      */
     public static long write(RunReader run, Path directory) throws IOException {
         try {
-            Files.createDirectory(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectory(directory, PortableFiles.ownerOnlyDirectory(directory));
         } catch (FileAlreadyExistsException e) {
             throw new BackupException("Exists", directory + " already exists: specify a new directory", e);
         }
@@ -57,7 +58,9 @@ public final class RunExporter {
                 if (object.isPresent()) {
                     Files.writeString(
                             file,
-                            yaml.asYaml(ObjectJson.withoutBookkeeping(ObjectJson.read(entry.path(), run.read(entry)))));
+                            yaml.asYaml(ObjectJson.withoutBookkeeping(ObjectJson.read(entry.path(), run.read(entry)))),
+                            StandardOpenOption
+                                    .CREATE_NEW); // names that differ only in case collide on Windows and macOS
                 } else if (volume.isPresent()) {
                     writeVolume(run, volume.get(), file, damaged);
                 } else {
@@ -88,7 +91,11 @@ public final class RunExporter {
 
     /** Resolves a path and prevents traversal, because users choose the names of application data. */
     private static Path inside(Path directory, String path) {
-        Path file = directory.resolve(path).normalize();
+        Path file = directory
+                .resolve(Stream.of(path.split("/"))
+                        .map(name -> PortableFiles.escapeName(directory, name))
+                        .collect(Collectors.joining("/")))
+                .normalize();
         if (!file.startsWith(directory.normalize())) {
             throw new BackupException(
                     "InvalidPath", path + " is outside the target directory; no further files were written");

@@ -3,6 +3,7 @@ package io.davit.app.backup;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.davit.app.cli.CommandException;
+import io.davit.model.file.PortableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -113,7 +113,10 @@ final class TargetDirectory {
             throw new Rejected(
                     "it is a symbolic link to %s, which may be outside the target directory".formatted(destination));
         }
-        Files.createSymbolicLink(unused(name), Path.of(destination));
+        if (!PortableFiles.isPosix(root)) {
+            throw new Rejected("it is a symbolic link to %s, and the file system is not POSIX".formatted(destination));
+        }
+        Files.createSymbolicLink(unused(name), root.getFileSystem().getPath(destination));
     }
 
     void hardLink(String name, String existing) throws IOException {
@@ -143,6 +146,10 @@ final class TargetDirectory {
         if (parts.contains("..")) {
             throw new Rejected("its path leaves the target directory");
         }
+        if (!parts.stream()
+                .allMatch(part -> PortableFiles.escapeName(root, part).equals(part))) {
+            throw new Rejected("its name is not valid in this file system");
+        }
         createRoot();
         Path path = root;
         for (String part : parts.subList(0, parts.size() - 1)) {
@@ -154,8 +161,7 @@ final class TargetDirectory {
 
     private void createRoot() throws IOException {
         if (!created) {
-            Files.createDirectory(
-                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectory(root, PortableFiles.ownerOnlyDirectory(root));
             created = true;
         }
     }
@@ -172,6 +178,8 @@ final class TargetDirectory {
 
     /** Omits the setuid, setgid and sticky bits, because the local user owns the files. */
     private static void setMode(Path path, int mode) throws IOException {
-        Files.setAttribute(path, "unix:mode", mode & PERMISSIONS);
+        if (PortableFiles.isPosix(path)) {
+            Files.setAttribute(path, "unix:mode", mode & PERMISSIONS);
+        }
     }
 }

@@ -7,6 +7,7 @@ import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
 import io.davit.app.jvm.JvmCommandLine;
 import io.davit.app.jvm.WarmStart;
+import io.davit.model.file.PortableFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
@@ -67,6 +68,9 @@ public final class EnvtestCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Path place = directory.toAbsolutePath().normalize();
+        if (!PortableFiles.isPosix(place)) {
+            throw new CommandException("the envtest binaries are shell scripts: on Windows, run this command in WSL");
+        }
         if (serve) {
             serve(place);
             return ExitCode.OK;

@@ -7,17 +7,15 @@ import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
+import io.davit.model.file.PortableFiles;
 import io.davit.storage.Archive;
 import io.davit.storage.embedded.EmbeddedStore;
 import io.davit.storage.etcd.EtcdStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -124,14 +122,8 @@ public final class SnapshotCommand implements Runnable {
     }
 
     private static void create(Path directory) {
-        boolean posix = FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
-        FileAttribute<?>[] mine = posix
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))
-                }
-                : new FileAttribute<?>[0];
         try {
-            Files.createDirectory(directory, mine);
+            Files.createDirectory(directory, PortableFiles.ownerOnlyDirectory(directory));
         } catch (FileAlreadyExistsException e) {
             throw new CommandException(directory + " already exists: specify a new directory", e);
         } catch (IOException e) {

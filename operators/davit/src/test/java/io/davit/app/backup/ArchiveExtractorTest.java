@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -67,6 +70,28 @@ class ArchiveExtractorTest {
             return all.filter(path -> Files.isSymbolicLink(path) || !Files.isDirectory(path))
                     .map(path -> temp.relativize(path).toString())
                     .toList();
+        }
+    }
+
+    @Test
+    void skipsNamesAndLinksThatWindowsWouldMisinterpret() throws IOException {
+        try (FileSystem windows = Jimfs.newFileSystem(Configuration.windows())) {
+            temp = Files.createDirectory(windows.getPath("C:\\My Files"));
+
+            extract(tar("""
+                    docs/console.txt = kept
+                    docs/CONSOLE.TXT = collides
+                    ..\\outside = traversal
+                    C:\\outside = absolute
+                    docs/console.txt:stream = hidden
+                    docs/nul.txt = device
+                    docs/dot. = shortened
+                    link -> docs
+                    """));
+
+            assertThat(files()).containsExactly("out\\docs\\console.txt");
+            assertThat(temp.resolve("out/docs/console.txt")).hasContent("kept");
+            assertThat(skipped).hasSize(7);
         }
     }
 

@@ -2,6 +2,8 @@ package io.davit.app.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import io.davit.app.Davit;
 import io.davit.app.server.RunningServer;
 import io.davit.app.server.ServerAddresses;
@@ -14,6 +16,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -31,10 +35,13 @@ class BackupCommandTest {
             apiVersion: davit.io/v1
             kind: Backup
             metadata: {name: nightly, namespace: default}
-            spec: {sources: [{resources: [configmaps, secrets]}]}
+            spec: {sources: [{resources: [configmaps, secrets, roles]}]}
             """;
 
     private StringWriter said = new StringWriter();
+
+    @AutoClose
+    private final FileSystem windows = Jimfs.newFileSystem(Configuration.windows());
 
     @TempDir
     Path temp;
@@ -53,6 +60,9 @@ class BackupCommandTest {
                     .withName("backups.davit.io")
                     .waitUntilCondition(kind -> kind != null && kind.getStatus() != null, 30, TimeUnit.SECONDS);
             client.resource(BACKUP).create();
+            client.resource(
+                            "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: 'shop:reader', namespace: default}")
+                    .create();
             client.resource(map("before")).create();
 
             assertThat(run("now", "nightly", "--kubeconfig", kubeconfig)).isZero();
@@ -90,6 +100,15 @@ class BackupCommandTest {
                 .doesNotContain("resourceVersion");
         assertThat(read("describe", "weekly")).isEqualTo(1);
         assertThat(said.toString()).contains("no runs of default/weekly found");
+
+        assertThat(read("restore", "nightly", "--to", "C:\\My Export"))
+                .as(said::toString)
+                .isZero();
+
+        assertThat(windows.getPath(
+                        "C:\\My Export\\namespaces\\default\\roles.rbac.authorization.k8s.io\\shop%3Areader.yaml"))
+                .content()
+                .contains("shop:reader");
     }
 
     private static io.fabric8.kubernetes.api.model.ConfigMap map(String text) {
@@ -142,7 +161,8 @@ class BackupCommandTest {
 
     private int run(String... words) {
         said = new StringWriter();
-        CommandLine davit = Davit.commandLine();
+        CommandLine davit = Davit.commandLine()
+                .registerConverter(Path.class, path -> path.startsWith("C:") ? windows.getPath(path) : Path.of(path));
         davit.setOut(new PrintWriter(said, true));
         davit.setErr(new PrintWriter(said, true));
         List<String> arguments = new ArrayList<>(List.of("backup"));

@@ -3,6 +3,8 @@ package io.davit.app.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import io.davit.app.Davit;
 import io.davit.etcd.copy.RecoveryPoints;
 import io.davit.etcd.copy.RecoveryTarget;
@@ -22,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,6 +35,7 @@ import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +49,9 @@ class EtcdCommandTest {
 
     private final StringWriter said = new StringWriter();
     private long revision;
+
+    @AutoClose
+    private final FileSystem windows = Jimfs.newFileSystem(Configuration.windows());
 
     @TempDir
     private Path temp;
@@ -84,10 +91,20 @@ class EtcdCommandTest {
                 temp.resolve("copies").toString(),
                 "--key-file",
                 temp.resolve("key").toString()));
-        CommandLine command = Davit.commandLine();
+        CommandLine command = Davit.commandLine()
+                .registerConverter(Path.class, path -> path.startsWith("C:") ? windows.getPath(path) : Path.of(path));
         command.setOut(new PrintWriter(said));
         command.setErr(new PrintWriter(said));
         return command.execute(all.toArray(String[]::new));
+    }
+
+    @Test
+    void restoresOnWindows() {
+        assertThat(run("restore", "--data-dir", "C:\\My Snapshots\\data"))
+                .as(said::toString)
+                .isZero();
+
+        assertThat(windows.getPath("C:\\My Snapshots\\data\\member\\snap\\db")).isNotEmptyFile();
     }
 
     @Test

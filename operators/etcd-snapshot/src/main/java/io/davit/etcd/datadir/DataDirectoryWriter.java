@@ -8,17 +8,15 @@ import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcdfile.BoltWriter;
 import io.davit.etcdfile.EtcdDatabase;
 import io.davit.etcdfile.RevisionKey;
+import io.davit.model.file.PortableFiles;
 import io.davit.model.json.Json;
 import io.davit.storage.Archive;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -72,14 +70,11 @@ public final class DataDirectoryWriter {
         requireEmpty(directory);
         Path whole = directory.resolve(MEMBER);
         Files.createDirectories(directory);
-        Path part = Files.createTempDirectory(
-                directory,
-                MEMBER + ".part",
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Path part = Files.createTempDirectory(directory, MEMBER + ".part", PortableFiles.ownerOnlyDirectory(directory));
         try {
             long revision = writeAll(self, part);
             Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE);
-            sync(directory);
+            PortableFiles.syncDirectory(directory);
             return revision;
         } finally {
             Archive.delete(part);
@@ -111,9 +106,9 @@ public final class DataDirectoryWriter {
             }
             database.finish();
         }
-        sync(snap);
-        sync(wal);
-        sync(member);
+        PortableFiles.syncDirectory(snap);
+        PortableFiles.syncDirectory(wal);
+        PortableFiles.syncDirectory(member);
         return revision;
     }
 
@@ -192,11 +187,5 @@ public final class DataDirectoryWriter {
 
     private static byte[] number(long number) {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
-    }
-
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.davit.apiserver.audit;
 
+import io.davit.model.file.PortableFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,7 +9,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 
 /** An append-only log file that is rotated when a line would exceed its size limit. */
@@ -49,9 +49,8 @@ final class RotatingLogFile implements LogBackend.Lines {
 
     /** Opens the file with owner-only permissions. */
     private static FileChannel open(Path path) throws IOException {
-        if (!Files.exists(path)
-                && path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        if (!Files.exists(path)) {
+            Files.createFile(path, PortableFiles.ownerOnlyFile(path));
         }
         return FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }

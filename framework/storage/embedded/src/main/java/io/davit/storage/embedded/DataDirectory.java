@@ -1,5 +1,6 @@
 package io.davit.storage.embedded;
 
+import io.davit.model.file.PortableFiles;
 import io.davit.storage.Archive;
 import io.davit.storage.StoreException;
 import java.io.IOException;
@@ -112,13 +113,13 @@ final class DataDirectory implements AutoCloseable {
 
     /** Syncs the directory's entries to disk. */
     void sync() throws IOException {
-        sync(path);
+        PortableFiles.syncDirectory(path);
     }
 
     /** Turns a directory that contains a complete database into a valid data directory. */
     static void finish(Path path) throws IOException {
         writeFormat(path);
-        sync(path);
+        PortableFiles.syncDirectory(path);
     }
 
     @Override
@@ -200,7 +201,7 @@ final class DataDirectory implements AutoCloseable {
             channel.force(true);
         }
         Files.move(fresh, path.resolve("format"), StandardCopyOption.ATOMIC_MOVE);
-        sync(path);
+        PortableFiles.syncDirectory(path);
     }
 
     private boolean hasContent() {
@@ -211,12 +212,6 @@ final class DataDirectory implements AutoCloseable {
             return files.map(Path::toString).anyMatch(name -> name.endsWith(".sst"));
         } catch (IOException e) {
             throw unusable(path, e);
-        }
-    }
-
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 

@@ -4,6 +4,7 @@ import static io.davit.operator.Resources.name;
 
 import io.davit.crds.backup.BackupLocation;
 import io.davit.locations.BackupException;
+import io.davit.model.file.PortableFiles;
 import io.davit.operator.Events;
 import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
@@ -18,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -156,8 +156,7 @@ final class EncryptionKeys {
     private static void make(Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         Files.createDirectories(folder);
-        Path whole = Files.createTempFile(
-                folder, "key", "", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Path whole = Files.createTempFile(folder, "key", "", PortableFiles.ownerOnlyFile(file));
         try {
             Files.write(whole, KeyEncryptionKey.random());
             Files.createLink(file, whole);

@@ -1,5 +1,6 @@
 package io.davit.repository.blobstore;
 
+import io.davit.model.file.PortableFiles;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
-import java.nio.file.FileSystems;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -19,8 +19,6 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,9 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A blob store in a directory, such as a mounted volume. Only the owner can read its files. */
 public final class FileBlobStore implements BlobStore {
-
-    private static final boolean POSIX =
-            FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
 
     /** The directory for files that are still being written. */
     private static final String UNFINISHED = ".unfinished";
@@ -187,7 +182,9 @@ public final class FileBlobStore implements BlobStore {
 
     private static void write(Path file, byte[] content) throws IOException {
         try (FileChannel channel = FileChannel.open(
-                file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), permissions("rw-------"))) {
+                file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PortableFiles.ownerOnlyFile(file))) {
             // Write in slices, because the JDK copies each write into a direct buffer of the same size.
             for (int at = 0; at < content.length; ) {
                 at += channel.write(ByteBuffer.wrap(content, at, Math.min(SLICE, content.length - at)));
@@ -225,7 +222,7 @@ public final class FileBlobStore implements BlobStore {
         Path parent = directory.toAbsolutePath().getParent();
         createDirectories(parent);
         try {
-            Files.createDirectory(directory, permissions("rwx------"));
+            Files.createDirectory(directory, PortableFiles.ownerOnlyDirectory(directory));
             sync(parent);
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) {
@@ -236,21 +233,15 @@ public final class FileBlobStore implements BlobStore {
 
     /** Syncs a directory so that its entries survive a power failure, if the file system supports that. */
     private static void sync(@Nullable Path directory) {
-        if (directory == null || !POSIX) {
+        if (directory == null) {
             return;
         }
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
+        try {
+            PortableFiles.syncDirectory(directory);
         } catch (IOException notSupported) {
             // Such file systems persist directory entries on their own schedule.
             return;
         }
-    }
-
-    private static FileAttribute<?>[] permissions(String text) {
-        return POSIX
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text))}
-                : new FileAttribute<?>[0];
     }
 
     private String nameOf(Path file) {

@@ -5,6 +5,7 @@ import io.davit.model.json.Json;
 import io.fabric8.kubernetes.api.model.ExecConfig;
 import io.fabric8.kubernetes.api.model.ExecEnvVar;
 import io.fabric8.kubernetes.api.model.NamedExtension;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +57,11 @@ final class CredentialPlugin {
         Process process;
         try {
             process = describe(
-                            command.contains("/") ? kubeconfig.resolve(command).toString() : command, exec, cluster)
+                            command.contains("/") || command.contains(File.separator)
+                                    ? kubeconfig.resolve(command).toString()
+                                    : command,
+                            exec,
+                            cluster)
                     .start();
         } catch (IOException | IllegalArgumentException e) {
             throw new KubeconfigException(

@@ -1,5 +1,6 @@
 package io.davit.storage.etcd.connection;
 
+import io.davit.model.file.PortableFiles;
 import io.davit.storage.StoreException;
 import io.etcd.jetcd.api.SnapshotResponse;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.function.LongConsumer;
@@ -38,7 +38,7 @@ public final class SnapshotDownload {
         try (FileChannel channel = FileChannel.open(
                 part,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+                PortableFiles.ownerOnlyFile(part))) {
             OutputStream out = Channels.newOutputStream(channel);
             boolean complete = false;
             while (responses.hasNext()) {
