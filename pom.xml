@@ -29,6 +29,7 @@
 
   <modules>
     <module>framework/bom</module>
+    <module>framework/compiler</module>
     <module>framework/apimachinery/model</module>
     <module>framework/apimachinery/schema</module>
     <module>framework/apimachinery/quota</module>
@@ -656,6 +657,36 @@
                 </goals>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Speeds up the quality profile. The file condition excludes davit-compiler and this POM, which are built before it. -->
+    <profile>
+      <id>caching-javac</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+        <file>
+          <exists>src/test</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerId>caching-javac</compilerId>
+            </configuration>
+            <dependencies>
+              <dependency>
+                <groupId>io.davit</groupId>
+                <artifactId>davit-compiler</artifactId>
+                <version>${project.version}</version>
+              </dependency>
+            </dependencies>
           </plugin>
         </plugins>
       </build>
