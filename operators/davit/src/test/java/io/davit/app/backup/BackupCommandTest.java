@@ -35,7 +35,7 @@ class BackupCommandTest {
             apiVersion: davit.io/v1
             kind: Backup
             metadata: {name: nightly, namespace: default}
-            spec: {sources: [{resources: [configmaps, secrets, roles]}]}
+            spec: {sources: [{resources: [configmaps, secrets, roles.rbac.authorization.k8s.io]}]}
             """;
 
     private StringWriter said = new StringWriter();
@@ -161,7 +161,7 @@ class BackupCommandTest {
 
     private int run(String... words) {
         said = new StringWriter();
-        CommandLine davit = Davit.commandLine()
+        CommandLine davit = Davit.commandLine("backup")
                 .registerConverter(Path.class, path -> path.startsWith("C:") ? windows.getPath(path) : Path.of(path));
         davit.setOut(new PrintWriter(said, true));
         davit.setErr(new PrintWriter(said, true));

@@ -92,7 +92,8 @@ class BackupDeleteCommandTest {
         arguments.addAll(List.of("--location=" + temp.resolve("location"), "--key-file=" + temp.resolve("key")));
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        int actual = Davit.commandLine().setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new));
+        int actual =
+                Davit.commandLine("backup").setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new));
         assertThat(actual).as(output.toString()).isEqualTo(exitCode);
         return output.toString();
     }

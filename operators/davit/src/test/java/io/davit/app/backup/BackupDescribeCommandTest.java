@@ -35,7 +35,7 @@ class BackupDescribeCommandTest {
         }
         StringWriter out = new StringWriter();
 
-        int exitCode = Davit.commandLine()
+        int exitCode = Davit.commandLine("backup")
                 .setOut(new PrintWriter(out))
                 .execute("backup", "describe", "nightly", "monday", "--location=" + location, "--key-file=" + keyFile);
 

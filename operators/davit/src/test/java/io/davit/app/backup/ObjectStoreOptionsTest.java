@@ -81,7 +81,7 @@ class ObjectStoreOptionsTest {
     })
     void rejectsAMalformedLocation(String location, String message) {
         StringWriter output = new StringWriter();
-        int status = Davit.commandLine()
+        int status = Davit.commandLine("backup")
                 .setErr(new PrintWriter(output, true))
                 .execute("backup", "list", "--key-file", KEY, "--location", location);
 

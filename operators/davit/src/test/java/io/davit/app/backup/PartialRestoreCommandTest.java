@@ -68,7 +68,7 @@ class PartialRestoreCommandTest {
 
     private int restore(String options) {
         output = new StringWriter();
-        CommandLine davit = Davit.commandLine();
+        CommandLine davit = Davit.commandLine("backup");
         davit.setOut(new PrintWriter(output, true));
         davit.setErr(new PrintWriter(output, true));
         return davit.execute(

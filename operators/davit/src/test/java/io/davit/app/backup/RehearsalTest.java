@@ -98,7 +98,7 @@ class RehearsalTest {
             production.create(SCHEDULE, "all", "{schedule: '0 3 29 2 *', retention: 1}");
             production.await(SCHEDULE, "all", "lastVerifiedTime");
             List<String> ofProduction = runsOf(production);
-            assertThat(Davit.commandLine()
+            assertThat(Davit.commandLine("etcd")
                             .execute(
                                     "etcd",
                                     "restore",

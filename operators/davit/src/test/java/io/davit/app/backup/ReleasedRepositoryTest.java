@@ -298,7 +298,7 @@ class ReleasedRepositoryTest {
 
     private int run(List<String> words, String... more) {
         said = new StringWriter();
-        CommandLine davit = Davit.commandLine();
+        CommandLine davit = Davit.commandLine("backup");
         davit.setOut(new PrintWriter(said, true));
         davit.setErr(new PrintWriter(said, true));
         List<String> arguments = new ArrayList<>(words);

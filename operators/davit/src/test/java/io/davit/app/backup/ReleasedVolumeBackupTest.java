@@ -83,7 +83,8 @@ class ReleasedVolumeBackupTest {
         arguments.add("--key-file=" + temp.resolve("backup.key"));
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        int exitCode = Davit.commandLine().setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new));
+        int exitCode =
+                Davit.commandLine("backup").setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new));
         assertThat(exitCode).as("%s", output).isZero();
         return output.toString();
     }

@@ -95,7 +95,7 @@ class ResticVolumeCommandsTest {
         arguments.addAll(List.of(options));
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        assertThat(Davit.commandLine().setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new)))
+        assertThat(Davit.commandLine("backup").setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new)))
                 .as("%s", output)
                 .isEqualTo(exitCode);
         return output.toString();

@@ -128,7 +128,7 @@ class KubeconfigCommandTest {
 
     private int davit(String... line) {
         StringWriter out = new StringWriter();
-        var davit = Davit.commandLine();
+        var davit = Davit.commandLine(line);
         davit.setOut(new PrintWriter(out));
         davit.setErr(new PrintWriter(out));
         int code = davit.execute(line);

@@ -91,7 +91,7 @@ class EtcdCommandTest {
                 temp.resolve("copies").toString(),
                 "--key-file",
                 temp.resolve("key").toString()));
-        CommandLine command = Davit.commandLine()
+        CommandLine command = Davit.commandLine("etcd")
                 .registerConverter(Path.class, path -> path.startsWith("C:") ? windows.getPath(path) : Path.of(path));
         command.setOut(new PrintWriter(said));
         command.setErr(new PrintWriter(said));

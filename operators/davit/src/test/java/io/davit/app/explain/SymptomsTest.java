@@ -160,7 +160,7 @@ class SymptomsTest {
 
     private static String explain(String question) {
         StringWriter said = new StringWriter();
-        CommandLine davit = Davit.commandLine();
+        CommandLine davit = Davit.commandLine("explain");
         davit.setOut(new PrintWriter(said, true));
         davit.setErr(new PrintWriter(said, true));
         davit.execute(("explain " + question + " --kubeconfig " + runningServer.kubeconfig()).split(" "));

@@ -223,7 +223,7 @@ class HpaCommandTest {
 
     private String run(String kubeconfig, String... words) {
         said = new StringWriter();
-        CommandLine davit = Davit.commandLine();
+        CommandLine davit = Davit.commandLine("hpa");
         davit.setOut(new PrintWriter(said, true));
         davit.setErr(new PrintWriter(said, true));
         List<String> arguments = new ArrayList<>(List.of("hpa"));

@@ -212,7 +212,7 @@ class NewCommandTest {
     }
 
     private int run(String... arguments) {
-        CommandLine davit = Davit.commandLine().registerConverter(Path.class, temp.getFileSystem()::getPath);
+        CommandLine davit = Davit.commandLine("new").registerConverter(Path.class, temp.getFileSystem()::getPath);
         davit.setOut(new PrintWriter(out));
         davit.setErr(new PrintWriter(err));
         return davit.execute(

@@ -100,7 +100,7 @@ class SnapshotCommandTest {
     }
 
     private int run(String... arguments) {
-        CommandLine davit = Davit.commandLine();
+        CommandLine davit = Davit.commandLine(arguments);
         davit.setOut(new PrintWriter(said, true));
         davit.setErr(new PrintWriter(said, true));
         return davit.execute(arguments);

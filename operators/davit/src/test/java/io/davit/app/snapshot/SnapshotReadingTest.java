@@ -158,7 +158,7 @@ class SnapshotReadingTest {
     }
 
     private int run(String... arguments) {
-        CommandLine davit = Davit.commandLine();
+        CommandLine davit = Davit.commandLine("snapshot");
         davit.setOut(new PrintWriter(said, true));
         davit.setErr(new PrintWriter(said, true));
         String[] all = new String[arguments.length + 1];

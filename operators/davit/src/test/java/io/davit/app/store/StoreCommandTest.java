@@ -79,7 +79,7 @@ class StoreCommandTest {
 
     private static String run(String... arguments) {
         StringWriter said = new StringWriter();
-        CommandLine davit = Davit.commandLine();
+        CommandLine davit = Davit.commandLine(arguments);
         davit.setOut(new PrintWriter(said)).setErr(new PrintWriter(said)).execute(arguments);
         return said.toString();
     }
