@@ -254,6 +254,10 @@
             <!-- With the default sizes, class loading and compilation trigger a full GC every few seconds. -->
             <argLine>${tests.jit} -XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Xshare:auto --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true</argLine>
             <trimStackTrace>true</trimStackTrace>
+            <systemPropertyVariables>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+              <junit.jupiter.extensions.autodetection.include>io.davit.rsa.InsecureRsaKeys</junit.jupiter.extensions.autodetection.include>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>

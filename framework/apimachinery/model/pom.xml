@@ -39,6 +39,8 @@
               <includes>
                 <include>io/davit/await/**</include>
                 <include>io/davit/port/**</include>
+                <include>io/davit/rsa/**</include>
+                <include>META-INF/services/*</include>
               </includes>
             </configuration>
           </execution>
