@@ -122,7 +122,7 @@ class RightsTest {
         cluster.apply(BADGE.replace("yes", "no"));
         cluster.awaitQuiet();
 
-        assertThat(cluster.unusedRights()).isEmpty();
+        assertThat(cluster.unusedPermissions()).isEmpty();
     }
 
     private static List<HasMetadata> made(KubernetesClient client) {

@@ -23,9 +23,9 @@ import io.davit.app.jvm.Preload;
 import io.davit.app.member.MemberCommand;
 import io.davit.app.node.ImageCommand;
 import io.davit.app.node.NodeCommand;
+import io.davit.app.permissions.PermissionsCommand;
 import io.davit.app.policy.PolicyCommand;
 import io.davit.app.project.NewCommand;
-import io.davit.app.rights.RightsCommand;
 import io.davit.app.snapshot.SnapshotCommand;
 import io.davit.app.store.StoreCommand;
 import io.davit.app.up.TrainCommand;
@@ -71,7 +71,8 @@ public final class Davit implements Runnable {
             MemberCommand.class,
             NodeCommand.class,
             ImageCommand.class,
-            RightsCommand.class,
+            PermissionsCommand.class,
+            PermissionsCommand.FormerName.class,
             SnapshotCommand.class,
             StoreCommand.class,
             EnvtestCommand.class,

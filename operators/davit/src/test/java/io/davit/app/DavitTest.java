@@ -46,6 +46,15 @@ class DavitTest {
     }
 
     @Test
+    void keepsTheDeprecatedRightsCommandOutOfTheHelp() {
+        run("--help");
+        assertThat(out.toString()).contains("  permissions ").doesNotContain("  rights ");
+
+        assertThat(run("rights", "compare", "--help")).isZero();
+        assertThat(out.toString()).contains("Usage: davit rights compare");
+    }
+
+    @Test
     void helpNamesEveryCommand() {
         run("--help");
 

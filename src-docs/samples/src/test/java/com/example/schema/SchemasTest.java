@@ -50,7 +50,7 @@ class SchemasTest {
 
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
-    void makesASchemaWhateverGoesWrong(TestCluster cluster) {
+    void createsASchemaDespiteFaults(TestCluster cluster) {
         Schema old = cluster.awaitReady(cluster.apply(SCHEMA.replace("shop", "old")));
         cluster.awaitReady(cluster.apply(SCHEMA));
         cluster.delete(old);

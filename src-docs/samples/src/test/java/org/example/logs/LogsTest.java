@@ -19,7 +19,7 @@ class LogsTest {
     }
 
     @AfterAll
-    static void needsAllItsRights(TestCluster cluster) {
-        assertThat(cluster.unusedRights()).isEmpty();
+    static void usesAllItsPermissions(TestCluster cluster) {
+        assertThat(cluster.unusedPermissions()).isEmpty();
     }
 }

@@ -46,7 +46,7 @@ class SiteReconcilerTest {
         assertThat(cluster.find(Service.class, "shop")).isPresent();
         assertThat(meters.get("workqueue.work.duration").tag("name", "sitereconciler").timer().count()).isPositive();
         assertThat(server.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage()).isEqualTo("nginx:alpine");
-        assertThat(cluster.unusedRights()).anyMatch(rule -> rule.contains("delete") && rule.contains("configmaps"));
+        assertThat(cluster.unusedPermissions()).anyMatch(rule -> rule.contains("delete") && rule.contains("configmaps"));
     }
 
     @ExploreFaults

@@ -45,6 +45,10 @@ public interface DavitExtension {
     DirectoryProperty getBundleFiles();
 
     /** The optional file of RBAC permissions recorded by tests. */
+    RegularFileProperty getPermissions();
+
+    /** @deprecated use {@link #getPermissions} */
+    @Deprecated
     RegularFileProperty getRights();
 
     /** The directory with the CRDs of the last release. */

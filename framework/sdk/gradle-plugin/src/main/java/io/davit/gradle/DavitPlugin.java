@@ -59,7 +59,7 @@ public final class DavitPlugin implements Plugin<Project> {
                     "bundleFiles",
                     project.files(davit.getBundleFiles()),
                     "rights",
-                    project.files(davit.getRights()),
+                    project.files(davit.getPermissions()),
                     "baseline",
                     project.files(davit.getBaseline()),
                     "sources",
@@ -100,6 +100,9 @@ public final class DavitPlugin implements Plugin<Project> {
         davit.getManifestValues().convention(sources.file("manifest-values.yaml"));
         davit.getBundleFiles().convention(sources.dir("bundle"));
         davit.getRights().convention(sources.file("rights.yaml"));
+        davit.getPermissions()
+                .convention(davit.getRights()
+                        .map(file -> file.getAsFile().exists() ? file : sources.file("permissions.yaml")));
         davit.getBaseline().convention(sources.dir("crds"));
         davit.getSkip().convention(flag(providers, "davit.skip"));
         davit.getSkipManifests().convention(flag(providers, "davit.skipManifests"));

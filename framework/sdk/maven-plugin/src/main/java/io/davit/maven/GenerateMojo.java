@@ -82,7 +82,12 @@ public final class GenerateMojo extends AbstractMojo {
     @Parameter(defaultValue = "${project.basedir}/src/main/bundle")
     File bundleFiles;
 
-    /** The optional file of RBAC permissions recorded by tests. */
+    /** The optional file of RBAC permissions recorded by tests. The default is {@code src/main/permissions.yaml}. */
+    @Parameter
+    File permissions;
+
+    /** @deprecated use {@code permissions} */
+    @Deprecated
     @Parameter(defaultValue = "${project.basedir}/src/main/rights.yaml")
     File rights;
 
@@ -150,7 +155,7 @@ public final class GenerateMojo extends AbstractMojo {
         if (namespace != null) {
             settings.put("namespace", namespace);
         }
-        settings.put("rights", rights.getPath());
+        settings.put("rights", permissionsFile().getPath());
         settings.put("baseline", baseline.getPath());
         settings.put("update", String.valueOf(updateBaseline));
         settings.put("name", project.getArtifactId());
@@ -176,5 +181,12 @@ public final class GenerateMojo extends AbstractMojo {
             throw new MojoFailureException("the CRD changes would break stored objects; " + advice);
         }
         getLog().warn(advice);
+    }
+
+    private File permissionsFile() {
+        if (permissions != null) {
+            return permissions;
+        }
+        return rights.exists() ? rights : new File(rights.getParentFile(), "permissions.yaml");
     }
 }

@@ -65,6 +65,24 @@ class GenerateMojoTest {
         write("int crew");
     }
 
+    @Test
+    void prefersTheConfiguredPermissionsFileThenTheDeprecatedOne() throws IOException {
+        Path sources = Files.createDirectories(folder.resolve("src/main"));
+        String malformed = "unknown: []";
+        Files.writeString(sources.resolve("permissions.yaml"), malformed);
+        assertThatThrownBy(goal::execute).isInstanceOf(MojoFailureException.class);
+        assertThat(log).anyMatch(line -> line.contains("permissions.yaml: unknown field"));
+
+        Files.writeString(sources.resolve("rights.yaml"), malformed);
+        assertThatThrownBy(goal::execute).isInstanceOf(MojoFailureException.class);
+        assertThat(log).anyMatch(line -> line.contains("rights.yaml: unknown field"));
+
+        goal.permissions =
+                Files.writeString(sources.resolve("custom.yaml"), malformed).toFile();
+        assertThatThrownBy(goal::execute).isInstanceOf(MojoFailureException.class);
+        assertThat(log).anyMatch(line -> line.contains("custom.yaml: unknown field"));
+    }
+
     private static Set<Artifact> libraries() {
         Set<Artifact> libraries = new LinkedHashSet<>();
         DefaultArtifactHandler jar = new DefaultArtifactHandler("jar");

@@ -38,7 +38,7 @@ class ExtensionsTest {
         @Override
         public void validate(AdmissionRequest request) {
             if (!Meta.of(request.object()).labels().containsKey("team")) {
-                throw request.refusal("it needs the label team");
+                throw request.forbidden("it needs the label team");
             }
         }
     }

@@ -63,7 +63,7 @@ record ApplicationOperators(
     }
 
     @Override
-    public List<String> unusedRights() {
+    public List<String> unusedPermissions() {
         return rights == null
                 ? List.of()
                 : rights.unused().stream()

@@ -196,8 +196,9 @@ final class LiveCluster implements TestCluster {
     }
 
     @Override
+    @Deprecated
     public List<String> unusedRights() {
-        return run.operators().unusedRights();
+        return run.operators().unusedPermissions();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.davit.test;
 import io.davit.generator.rbac.Permission;
 import io.davit.generator.rbac.PermissionsFile;
 import io.davit.generator.rbac.RecordedPermissions;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,12 +25,13 @@ final class PermissionReport {
 
     private static final Logger LOG = LoggerFactory.getLogger(PermissionReport.class);
 
-    private final boolean finds = TestSettings.findsRights();
+    private final boolean finds = TestSettings.recordsPermissions();
+    private final Path file = PermissionsFile.in(Path.of(""));
     private final List<TestedPermissions> tested = new ArrayList<>();
 
     /** Returns the permissions for the next test class. */
     synchronized TestedPermissions begin(ConfigurableListableBeanFactory beans, String watched) {
-        RecordedPermissions found = finds ? RecordedPermissions.NONE : PermissionsFile.read(PermissionsFile.USUAL);
+        RecordedPermissions found = finds ? RecordedPermissions.NONE : PermissionsFile.read(file);
         TestedPermissions rights = TestedPermissions.of(beans, watched, found);
         tested.add(rights);
         return rights;
@@ -66,12 +68,12 @@ final class PermissionReport {
 
     /** Updates the permissions file that authors commit. */
     private void update() {
-        RecordedPermissions before = PermissionsFile.read(PermissionsFile.USUAL);
+        RecordedPermissions before = PermissionsFile.read(file);
         RecordedPermissions after =
                 before.after(all(TestedPermissions::told), unused(), all(TestedPermissions::beyond));
         if (!after.equals(before)) {
-            PermissionsFile.write(PermissionsFile.USUAL, after);
-            LOG.info("Updated {} with the permissions that the tests recorded", PermissionsFile.USUAL);
+            PermissionsFile.write(file, after);
+            LOG.info("Updated {} with the permissions that the tests recorded", file);
         }
     }
 

@@ -51,7 +51,7 @@ interface RunningOperators {
     }
 
     /** Returns the permissions that no request has used, each with the method that it was derived from. */
-    default List<String> unusedRights() {
+    default List<String> unusedPermissions() {
         return List.of();
     }
 }

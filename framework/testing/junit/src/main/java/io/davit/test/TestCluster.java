@@ -86,6 +86,12 @@ public interface TestCluster {
      * Returns the permissions that the operators have not used so far, such as {@code delete secrets (Schemas.login)}.
      * If the list is empty after all tests of a class, the chart grants no more than is needed.
      */
+    default List<String> unusedPermissions() {
+        return unusedRights();
+    }
+
+    /** @deprecated use {@link #unusedPermissions} */
+    @Deprecated
     List<String> unusedRights();
 
     /** Returns a view of the same cluster with another default namespace. */

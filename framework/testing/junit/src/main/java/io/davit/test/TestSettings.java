@@ -33,7 +33,8 @@ record TestSettings(
 
     private static final String KUBECONFIG = "davit.test.kubeconfig";
     private static final String K3S = "davit.test.k3s";
-    private static final String RIGHTS = "davit.rights";
+    private static final String PERMISSIONS = "davit.permissions";
+    private static final String DEPRECATED_PERMISSIONS = "davit.rights";
     private static final String NODES = "davit.test.nodes";
     private static final String TIMEOUT = "davit.test.timeout";
 
@@ -47,11 +48,17 @@ record TestSettings(
     }
 
     /** Returns whether tests record the operators' permissions instead of enforcing them. */
-    static boolean findsRights() {
-        Optional<String> mode = setting(RIGHTS, System::getProperty, System::getenv);
+    static boolean recordsPermissions() {
+        return recordsPermissions(System::getProperty, System::getenv);
+    }
+
+    static boolean recordsPermissions(
+            Function<String, @Nullable String> properties, Function<String, @Nullable String> environment) {
+        String name = setting(PERMISSIONS, properties, environment).isPresent() ? PERMISSIONS : DEPRECATED_PERMISSIONS;
+        Optional<String> mode = setting(name, properties, environment);
         if (mode.isPresent() && !mode.get().equals("update")) {
             throw new IllegalArgumentException(
-                    "%s is '%s': the only supported value is 'update'".formatted(RIGHTS, mode.get()));
+                    "%s is '%s': the only supported value is 'update'".formatted(name, mode.get()));
         }
         return mode.isPresent();
     }

@@ -117,7 +117,7 @@ class OperatorRightsTest {
 
     @AfterAll
     static void tellsWhatWasNotNeeded(TestCluster cluster) {
-        assertThat(cluster.unusedRights())
+        assertThat(cluster.unusedPermissions())
                 .contains("list services (Curious, @RbacRule)", "delete secrets (Logins.login)")
                 .noneMatch(right -> right.startsWith("create secrets") || right.contains("get services"));
     }

@@ -69,4 +69,13 @@ class TestSettingsTest {
         assertThatThrownBy(() -> of(Map.of("davit.test.nodes", "some")))
                 .hasMessage("davit.test.nodes is 'some': expected a number such as 1, or a file with Node manifests");
     }
+
+    @Test
+    void recordsPermissionsWithTheCurrentOrTheDeprecatedProperty() {
+        assertThat(TestSettings.recordsPermissions(Map.of("davit.permissions", "update")::get, name -> null))
+                .isTrue();
+        assertThat(TestSettings.recordsPermissions(Map.of("davit.rights", "update")::get, name -> null))
+                .isTrue();
+        assertThat(TestSettings.recordsPermissions(name -> null, name -> null)).isFalse();
+    }
 }

@@ -60,7 +60,7 @@ final class LeastPrivilegeCheck {
             if (!account.isEmpty() && everything && cluster.judges(account.substring(0, account.indexOf('/')))) {
                 return Stream.of(binding.finding(
                         "grants service account " + account + " full permissions through " + role.title(),
-                        "davit rights compare " + ClusterObject.quoted(account) + " AUDIT_LOG"));
+                        "davit permissions compare " + ClusterObject.quoted(account) + " AUDIT_LOG"));
             }
             return Stream.empty();
         });

@@ -26,7 +26,7 @@ class FlagValues implements AdmissionStep {
         request.object().path("data").properties().forEach(flag -> {
             String value = flag.getValue().asString();
             if (!value.equals("on") && !value.equals("off")) {
-                throw request.refusal(flag.getKey() + " must be on or off, not " + value);
+                throw request.forbidden(flag.getKey() + " must be on or off, not " + value);
             }
         });
     }

@@ -23,11 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads and writes {@link RecordedPermissions} as a file that authors review, edit and commit. */
 public final class PermissionsFile {
 
-    /** The default location in a project. */
-    public static final Path USUAL = Path.of("src/main/rights.yaml");
+    private static final String DIRECTORY = "src/main/";
 
     private static final String TITLE = """
-            # RBAC permissions of this application's operators, as recorded by tests. Run the tests with -Ddavit.rights=update to update this file.
+            # RBAC permissions of this application's operators, as recorded by tests. Run the tests with -Ddavit.permissions=update to update this file.
             """;
     private static final String NEEDED = """
 
@@ -68,7 +67,7 @@ public final class PermissionsFile {
                     granted);
         }
 
-        Stream<Permission> rights() {
+        Stream<Permission> permissions(Path file) {
             if (resources == null || resources.isEmpty() || verbs == null || verbs.isEmpty()) {
                 throw new IllegalArgumentException("each rule needs resources and verbs");
             }
@@ -82,12 +81,20 @@ public final class PermissionsFile {
                                     resource,
                                     Objects.requireNonNullElse(resourceNames, List.of()),
                                     verbs,
-                                    reasons())));
+                                    reasons(file))));
         }
 
-        private Set<String> reasons() {
-            return reason == null ? Set.of(USUAL.toString()) : Set.copyOf(List.of(reason.split(BETWEEN_REASONS, -1)));
+        private Set<String> reasons(Path file) {
+            return reason == null
+                    ? Set.of(DIRECTORY + file.getFileName())
+                    : Set.copyOf(List.of(reason.split(BETWEEN_REASONS, -1)));
         }
+    }
+
+    /** Returns a project's file. A project that has one with the deprecated name keeps using it. */
+    public static Path in(Path project) {
+        Path deprecated = project.resolve(DIRECTORY + "rights.yaml");
+        return Files.exists(deprecated) ? deprecated : deprecated.resolveSibling("permissions.yaml");
     }
 
     /**
@@ -104,9 +111,11 @@ public final class PermissionsFile {
                     .unmarshal(YamlTabs.toSpaces(Files.readString(file)), JsonNode.class);
             Content content = tree == null ? new Content(null, null) : JSON.treeToValue(tree, Content.class);
             return new RecordedPermissions(
-                    entries(content.needed()).flatMap(Entry::rights).toList(),
+                    entries(content.needed())
+                            .flatMap(entry -> entry.permissions(file))
+                            .toList(),
                     entries(content.unneeded())
-                            .flatMap(entry -> entry.rights()
+                            .flatMap(entry -> entry.permissions(file)
                                     .map(permission ->
                                             new Unneeded(permission, !Boolean.FALSE.equals(entry.granted()))))
                             .toList());

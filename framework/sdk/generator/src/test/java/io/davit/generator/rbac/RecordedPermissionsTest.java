@@ -79,7 +79,7 @@ class RecordedPermissionsTest {
 
     @Test
     void isAFileForPeople(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("src/main/rights.yaml");
+        Path file = folder.resolve("src/main/permissions.yaml");
         Permission everywhere = new Permission(
                 PermissionScope.CLUSTER, "apps", "deployments", List.of("web"), List.of("get"), Set.of("Web.of"));
         RecordedPermissions found =
@@ -106,7 +106,7 @@ class RecordedPermissionsTest {
 
     @Test
     void staysAsItIsWhenTheSameTestsRunAgain(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("rights.yaml");
+        Path file = folder.resolve("permissions.yaml");
         List<Permission> requests = List.of(LOG, right("pods/log", "Audit.read", "get"));
 
         PermissionsFile.write(file, RecordedPermissions.NONE.after(List.of(), List.of(), requests));
@@ -119,16 +119,26 @@ class RecordedPermissionsTest {
 
     @Test
     void tellsWhatIsWrongWithTheFile(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("rights.yaml");
+        Path file = folder.resolve("permissions.yaml");
 
         Files.writeString(file, "needed:\n- resources: [pods]\n  verb: [get]\n");
-        assertThatThrownBy(() -> PermissionsFile.read(file)).hasMessageContaining("rights.yaml: unknown field 'verb'");
+        assertThatThrownBy(() -> PermissionsFile.read(file))
+                .hasMessageContaining("permissions.yaml: unknown field 'verb'");
         Files.writeString(file, "needed:\n- resources: [pods]\n");
         assertThatThrownBy(() -> PermissionsFile.read(file))
-                .hasMessageEndingWith("rights.yaml: each rule needs resources and verbs");
+                .hasMessageEndingWith("permissions.yaml: each rule needs resources and verbs");
         Files.writeString(file, "needed: pods\n");
-        assertThatThrownBy(() -> PermissionsFile.read(file)).hasMessageContaining("rights.yaml: ");
+        assertThatThrownBy(() -> PermissionsFile.read(file)).hasMessageContaining("permissions.yaml: ");
         Files.writeString(file, "# nothing yet\n");
         assertThat(PermissionsFile.read(file)).isEqualTo(RecordedPermissions.NONE);
+    }
+
+    @Test
+    void keepsUsingAFileWithTheDeprecatedName(@TempDir Path project) throws IOException {
+        Path sources = Files.createDirectories(project.resolve("src/main"));
+        assertThat(PermissionsFile.in(project)).isEqualTo(sources.resolve("permissions.yaml"));
+
+        Path deprecated = Files.createFile(sources.resolve("rights.yaml"));
+        assertThat(PermissionsFile.in(project)).isEqualTo(deprecated);
     }
 }

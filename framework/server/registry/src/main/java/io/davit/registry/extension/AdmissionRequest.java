@@ -90,8 +90,14 @@ public final class AdmissionRequest {
     }
 
     /** Returns an exception to throw. The client gets a 403 that names the object and the reason. */
-    public ApiException refusal(String reason) {
+    public ApiException forbidden(String reason) {
         return attributes.forbidden(reason);
+    }
+
+    /** @deprecated use {@link #forbidden} */
+    @Deprecated
+    public ApiException refusal(String reason) {
+        return forbidden(reason);
     }
 
     /** Makes this step's changes visible to later steps. */

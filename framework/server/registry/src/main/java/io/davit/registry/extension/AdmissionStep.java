@@ -12,7 +12,7 @@ import io.davit.registry.admission.Operation;
  *     public void validate(AdmissionRequest request) {
  *         if (request.isAbout("apps", "deployments")
  *                 && !Meta.of(request.object()).labels().containsKey("team")) {
- *             throw request.refusal("the team label is required");
+ *             throw request.forbidden("the team label is required");
  *         }
  *     }
  * }

@@ -1,9 +1,9 @@
-package io.davit.app.rights;
+package io.davit.app.permissions;
 
 import io.davit.admin.client.RawApiClient;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.rights.PermissionComparison.Form;
+import io.davit.app.permissions.PermissionComparison.Form;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,17 +17,17 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit rights compare}: finds missing and unused permissions from an audit log. */
+/** {@code davit permissions compare}: finds missing and unused permissions from an audit log. */
 @Command(
         name = "compare",
         description = "Reports a service account's missing and unused permissions, based on an audit log.",
         footer = {
             "",
-            "For example: davit rights compare shop/web-pages audit*.log*",
-            "             davit rights compare shop/web-pages audit.log -f target/davit/chart"
+            "For example: davit permissions compare shop/web-pages audit*.log*",
+            "             davit permissions compare shop/web-pages audit.log -f target/davit/chart"
         },
         mixinStandardHelpOptions = true)
-final class RightsCompareCommand implements Runnable {
+final class PermissionsCompareCommand implements Runnable {
 
     @Parameters(index = "0", paramLabel = "NAMESPACE/NAME", description = "The service account.")
     private String account = "";

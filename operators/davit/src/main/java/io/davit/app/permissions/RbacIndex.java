@@ -1,4 +1,4 @@
-package io.davit.app.rights;
+package io.davit.app.permissions;
 
 import io.davit.rbac.Binding;
 import io.davit.rbac.RoleRef;

@@ -1,4 +1,4 @@
-package io.davit.app.rights;
+package io.davit.app.permissions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

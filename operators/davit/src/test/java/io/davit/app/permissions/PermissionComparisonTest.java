@@ -1,9 +1,9 @@
-package io.davit.app.rights;
+package io.davit.app.permissions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.app.rights.PermissionComparison.Form;
+import io.davit.app.permissions.PermissionComparison.Form;
 import io.davit.model.json.Json;
 import java.io.IOException;
 import java.io.OutputStream;

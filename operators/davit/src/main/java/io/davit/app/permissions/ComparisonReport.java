@@ -1,6 +1,6 @@
-package io.davit.app.rights;
+package io.davit.app.permissions;
 
-import io.davit.app.rights.PermissionDiff.Missing;
+import io.davit.app.permissions.PermissionDiff.Missing;
 import io.davit.model.json.Json;
 import io.davit.rbac.Rule;
 import io.davit.rbac.usage.UnusedRight;

@@ -1,6 +1,6 @@
-package io.davit.app.rights;
+package io.davit.app.permissions;
 
-import io.davit.app.rights.AuditedRequest.Outcome;
+import io.davit.app.permissions.AuditedRequest.Outcome;
 import io.davit.rbac.Action;
 import io.davit.rbac.Rule;
 import io.davit.rbac.usage.EverybodysRights;

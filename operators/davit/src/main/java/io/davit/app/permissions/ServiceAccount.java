@@ -1,4 +1,4 @@
-package io.davit.app.rights;
+package io.davit.app.permissions;
 
 import io.davit.admin.client.ClientException;
 import io.davit.rbac.Subject;

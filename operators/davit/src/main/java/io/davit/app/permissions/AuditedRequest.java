@@ -1,4 +1,4 @@
-package io.davit.app.rights;
+package io.davit.app.permissions;
 
 import io.davit.rbac.Action;
 import java.net.HttpURLConnection;

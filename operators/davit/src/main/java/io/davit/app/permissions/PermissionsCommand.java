@@ -1,18 +1,18 @@
-package io.davit.app.rights;
+package io.davit.app.permissions;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit rights}: analyzes the RBAC permissions of service accounts. */
+/** {@code davit permissions}: analyzes the RBAC permissions of service accounts. */
 @Command(
-        name = "rights",
+        name = "permissions",
         description = "Compares a service account's RBAC permissions with the requests it makes.",
         mixinStandardHelpOptions = true,
-        subcommands = RightsCompareCommand.class,
+        subcommands = PermissionsCompareCommand.class,
         synopsisSubcommandLabel = "compare")
-public final class RightsCommand implements Runnable {
+public sealed class PermissionsCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;
@@ -21,4 +21,8 @@ public final class RightsCommand implements Runnable {
     public void run() {
         throw new ParameterException(spec.commandLine(), "missing subcommand: compare");
     }
+
+    /** The deprecated name. Unlike a picocli alias, a hidden command stays out of the help. */
+    @Command(name = "rights", hidden = true, description = "Deprecated: use davit permissions.")
+    public static final class FormerName extends PermissionsCommand {}
 }
