@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 /** The rooms of the house with the rooms below them: the architecture page's table as code. */
 enum Room {
     MODEL("io.davit.model"),
-    SITE("io.davit.docs.site", MODEL),
     SCHEMA("io.davit.schema", MODEL),
     QUOTA("io.davit.quota", MODEL),
     RBAC("io.davit.rbac", MODEL),

@@ -11,15 +11,18 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Links in every Markdown file of the checkout. Other sites are not asked, since the build needs no network. */
+/** Links in every Markdown file of the checkout. External links are not requested. */
 class LinksTest {
 
     private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
     private static final Path GUIDE = Path.of("guide");
+    private static final Map<Path, Page> PAGES = new ConcurrentHashMap<>();
 
     @Test
     void leadToFilesAndHeadingsThatExist() throws IOException {
@@ -45,17 +48,19 @@ class LinksTest {
     @Test
     void theIndexListsEveryPage() throws IOException {
         try (Stream<Path> files = Files.list(GUIDE)) {
-            assertThat(Contents.read(GUIDE).pages().stream().map(page -> page.name() + ".md"))
-                    .containsExactlyInAnyOrderElementsOf(files.map(file -> String.valueOf(file.getFileName()))
-                            .filter(name -> name.endsWith(".md"))
+            assertThat(page(GUIDE.resolve("index.md")).links())
+                    .containsAll(files.map(file -> String.valueOf(file.getFileName()))
+                            .filter(name -> name.endsWith(".md") && !name.equals("index.md"))
                             .toList());
         }
     }
 
     private static Stream<String> brokenLinks(Path file) {
-        return Page.read(file).links().stream()
-                .filter(link -> !works(file, link))
-                .map(link -> file + ": " + link);
+        return page(file).links().stream().filter(link -> !works(file, link)).map(link -> file + ": " + link);
+    }
+
+    private static Page page(Path file) {
+        return PAGES.computeIfAbsent(file.normalize(), Page::read);
     }
 
     private static boolean works(Path file, String link) {
@@ -65,7 +70,8 @@ class LinksTest {
         }
         String[] parts = link.split("#", 2);
         Path target = parts[0].isEmpty() ? file : file.resolveSibling(parts[0]);
-        return Files.exists(target) && (parts.length == 1 || Page.read(target).hasAnchor(parts[1]));
+        return Files.exists(target)
+                && (parts.length == 1 || page(target).anchors().contains(parts[1]));
     }
 
     private static List<Path> markdownFiles() throws IOException {

@@ -6,100 +6,103 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("e2e")
 class SiteTest {
 
-    private static final Pattern ADDRESS =
-            Pattern.compile("<(?:a|link|script)\\b[^>]*(?:href|src)=\"([^\"#]*)#?([^\"]*)\"");
+    private static final String SOURCE_URL = "https://git.example.com/davit/blob/main";
 
     @TempDir
     static Path site;
 
+    @TempDir
+    static Path temp;
+
     @BeforeAll
-    static void build() throws IOException {
-        Site.main("guide", site.toString());
+    static void build() throws Exception {
+        run(List.of("env", "SOURCE_URL=" + SOURCE_URL, "site/build", site.toString()));
     }
 
     @Test
-    void everyLinkHasItsTarget() throws IOException {
-        Map<String, String> files = new HashMap<>();
-        try (Stream<Path> listed = Files.list(site)) {
-            for (Path file : listed.toList()) {
-                files.put(String.valueOf(file.getFileName()), Files.readString(file));
-            }
+    void navigationHasEveryPage() throws IOException {
+        try (Stream<Path> pages = Files.list(Path.of("guide"))) {
+            assertThat(page("history"))
+                    .contains(pages.map(file -> String.valueOf(file.getFileName()))
+                            .map(name -> name.replace(".md", ".html\" class=\"md-nav__link"))
+                            .toList());
         }
-        List<String> broken = new ArrayList<>();
-        files.forEach((name, html) -> ADDRESS.matcher(html)
-                .results()
-                .filter(link -> name.endsWith(".html") && !link.group(1).contains(":"))
-                .filter(link -> !files.getOrDefault(link.group(1).isEmpty() ? name : link.group(1), "")
-                        .contains(link.group(2).isEmpty() ? "\n" : "id=\"" + link.group(2) + "\""))
-                .forEach(link -> broken.add(name + ": " + link.group())));
-
-        assertThat(files).containsKeys("index.html", "all.html", "first-operator.html");
-        assertThat(broken).isEmpty();
     }
 
     @Test
-    void theOnePageVersionHasThePagesInReadingOrder() throws IOException {
-        Stream<String> pages = Pattern.compile("<article id=\"(.+?)\">")
-                .matcher(Files.readString(site.resolve("all.html")))
-                .results()
-                .map(article -> article.group(1));
-
-        assertThat(pages).containsSubsequence("index", "run", "first-operator", "reference-metrics");
+    void highlightsCode() throws IOException {
+        assertThat(page("first-operator")).contains("<span class=\"nd\">@Operator</span>");
     }
 
     @Test
-    void textStaysTextAndRepeatedHeadingsDiffer() {
-        String html = new Page("a", "# One\n\n<script>x</script>\n\n# One").html("", link -> link);
-
-        assertThat(html)
-                .contains("&lt;script&gt;", "id=\"one\"", "id=\"one-1\"")
-                .doesNotContain("<script>");
+    void rendersListsAndTablesAsCodeHostsDo() throws IOException {
+        assertThat(page("reference-commands")).contains("NUMBER|FILE");
+        assertThat(page("etcd-snapshots")).containsPattern("<li>\\s*<p>Start etcd");
+        assertThat(page("runbook-upgrade")).containsPattern("</pre></div>\\s*</li>");
     }
 
     @Test
-    @Tag("e2e")
-    void searchesInABrowserWithoutAServer(@TempDir Path temp) throws Exception {
+    void linksToDecisionRecordsAndSourceFiles() throws IOException {
+        assertThat(page("existing-application"))
+                .contains("decisions/080-spring-boot-4-only.html", SOURCE_URL + "/operators/e2e/");
+    }
+
+    @Test
+    void rendersDiagramsWithoutAServerOrANetwork() throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 "chromium",
                 "--headless",
                 "--disable-gpu",
                 "--disable-quic",
                 "--no-first-run",
+                "--no-proxy-server",
                 "--disable-background-networking",
                 "--disable-component-update",
                 "--disable-sync",
+                "--host-resolver-rules=MAP * ~NOTFOUND",
+                "--virtual-time-budget=10000",
                 "--user-data-dir=" + temp.resolve("profile"),
                 "--dump-dom"));
         if ("root".equals(System.getProperty("user.name"))) {
             command.add("--no-sandbox");
         }
-        command.add(site.resolve("index.html").toUri() + "?q=Damaged+store");
-        Path page = temp.resolve("page.html");
-        Process browser = new ProcessBuilder(command)
-                .redirectOutput(page.toFile())
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
+        command.add(site.resolve("operator-sdk.html").toUri().toString());
+
+        assertThat(run(command))
+                .contains("<div class=\"mermaid\">")
+                .doesNotContain("flowchart LR")
+                .doesNotContainPattern("<(script|link)[^>]*\"https?://");
+    }
+
+    private static String page(String name) throws IOException {
+        return Files.readString(site.resolve(name + ".html"));
+    }
+
+    private static String run(List<String> command) throws Exception {
+        Path log = temp.resolve("output");
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
                 .start();
         try {
-            assertThat(browser.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.waitFor(10, TimeUnit.MINUTES)).isTrue();
+            String output = Files.readString(log);
+            assertThat(process.exitValue()).as("%s", output).isZero();
+            return output;
         } finally {
-            browser.destroyForcibly();
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
         }
-
-        assertThat(page)
-                .content()
-                .contains("<ol><li><a href=\"troubleshooting.html#damaged-store\">", "<mark>damaged</mark>");
     }
 }

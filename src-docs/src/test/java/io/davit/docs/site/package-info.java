@@ -1,4 +1,4 @@
-/** Builds the guide into a static site. */
+/** Tests of the links in Markdown files, and of the generated site. */
 @NullMarked
 package io.davit.docs.site;
 
