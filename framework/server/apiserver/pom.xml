@@ -46,6 +46,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Reactor Netty depends only on the native transport for x86-64. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-aarch_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.apache.httpcomponents.core5</groupId>
       <artifactId>httpcore5</artifactId>
