@@ -53,6 +53,7 @@
     <module>framework/server/bench</module>
     <module>framework/sdk/annotations</module>
     <module>framework/sdk/generator</module>
+    <module>framework/sdk/image</module>
     <module>framework/sdk/maven-plugin</module>
     <module>framework/sdk/gradle-plugin</module>
     <module>framework/sdk/operator</module>

@@ -272,6 +272,11 @@
       </dependency>
       <dependency>
         <groupId>io.davit</groupId>
+        <artifactId>davit-image</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.davit</groupId>
         <artifactId>davit-maven-plugin</artifactId>
         <version>${project.version}</version>
       </dependency>

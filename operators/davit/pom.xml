@@ -236,6 +236,19 @@
     <!-- Only for the build order: these jars and those of their dependencies are embedded for davit new. -->
     <dependency>
       <groupId>io.davit</groupId>
+      <artifactId>davit-image</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
       <artifactId>davit-maven-plugin</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -427,6 +440,11 @@
                 <artifactItem>
                   <groupId>io.davit</groupId>
                   <artifactId>davit-generator</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.davit</groupId>
+                  <artifactId>davit-image</artifactId>
                   <version>${project.version}</version>
                 </artifactItem>
                 <artifactItem>

@@ -14,6 +14,18 @@ public interface DavitExtension {
     /** The application's image without a tag. The tag is the project version. */
     Property<String> getImage();
 
+    /** The base image: a reference, or {@code tar://FILE}. The default is {@code eclipse-temurin:25-jre}. */
+    Property<String> getBaseImage();
+
+    /** Comma-separated platforms. The default is both for a pushed image, and otherwise this machine's architecture. */
+    Property<String> getPlatforms();
+
+    /** Pushes the image to the registry in its name. */
+    Property<Boolean> getPush();
+
+    /** Adds an AOT cache to the image whose JVM runs on this machine. The default is true. */
+    Property<Boolean> getAot();
+
     /** The minimum Kubernetes version that the application supports, such as 1.30. */
     Property<String> getKubeVersion();
 

@@ -26,7 +26,10 @@ import org.gradle.api.tasks.SourceSet;
 import org.gradle.api.tasks.SourceSetContainer;
 import org.gradle.api.tasks.TaskProvider;
 
-/** Adds the task {@code davitGenerate}, which runs the generator with the project's toolchain as part of {@code classes}. */
+/**
+ * Adds the task {@code davitGenerate}, which runs the generator with the project's toolchain as part of {@code classes},
+ * and {@code davitImage} to Spring Boot projects.
+ */
 public final class DavitPlugin implements Plugin<Project> {
 
     @Override
@@ -84,6 +87,33 @@ public final class DavitPlugin implements Plugin<Project> {
             task.getArgumentProviders().add(new GeneratorArguments(values, paths));
         });
         main.getOutput().dir(Map.of("builtBy", generate), resources);
+        project.getPluginManager().withPlugin("org.springframework.boot", boot -> registerImageTask(project, davit));
+    }
+
+    /** The task declares no outputs, so it always runs: the base image's tag may have moved. */
+    private static void registerImageTask(Project project, DavitExtension davit) {
+        Configuration builder = toolClassPath(project, "davitImageBuilder", "davit-image");
+        project.getTasks().register("davitImage", JavaExec.class, task -> {
+            task.setGroup("build");
+            task.setDescription("Builds the operator's container image, and pushes it with -Pdavit.push.");
+            task.getMainClass().set("io.davit.image.OperatorImage");
+            task.classpath(builder);
+            FileCollection jar = project.files(project.getTasks().named("bootJar"));
+            task.dependsOn(jar);
+
+            MapProperty<String, String> values = project.getObjects().mapProperty(String.class, String.class);
+            values.put("project", project.getProjectDir().getPath());
+            values.put(
+                    "output",
+                    project.getLayout().getBuildDirectory().dir("davit/image").map(DavitPlugin::path));
+            values.put("image", davit.getImage());
+            values.put("version", project.provider(() -> project.getVersion().toString()));
+            values.put("baseImage", davit.getBaseImage().orElse(""));
+            values.put("platforms", davit.getPlatforms().orElse(""));
+            values.put("push", davit.getPush().map(String::valueOf));
+            values.put("aot", davit.getAot().map(String::valueOf));
+            task.getArgumentProviders().add(new GeneratorArguments(values, Map.of("jar", jar)));
+        });
     }
 
     private static void setConventions(Project project, DavitExtension davit) {
@@ -91,6 +121,10 @@ public final class DavitPlugin implements Plugin<Project> {
         Directory sources = project.getLayout().getProjectDirectory().dir("src/main");
         DirectoryProperty build = project.getLayout().getBuildDirectory();
         davit.getImage().convention(providers.gradleProperty("davit.image").orElse(project.getName()));
+        davit.getBaseImage().convention(providers.gradleProperty("davit.baseImage"));
+        davit.getPlatforms().convention(providers.gradleProperty("davit.platforms"));
+        davit.getPush().convention(flag(providers, "davit.push"));
+        davit.getAot().convention(flag(providers, "davit.aot", true));
         davit.getKubeVersion().convention(providers.gradleProperty("davit.kubeVersion"));
         davit.getNamespace().convention(providers.gradleProperty("davit.namespace"));
         davit.getChart().convention(build.dir("davit/chart"));
@@ -111,12 +145,16 @@ public final class DavitPlugin implements Plugin<Project> {
         davit.getStrict().convention(flag(providers, "davit.baseline.strict"));
     }
 
-    /** As in Maven, a property without a value is true. */
     private static Provider<Boolean> flag(ProviderFactory providers, String name) {
+        return flag(providers, name, false);
+    }
+
+    /** As in Maven, a property without a value is true. */
+    private static Provider<Boolean> flag(ProviderFactory providers, String name, boolean defaultValue) {
         return providers
                 .gradleProperty(name)
                 .map(value -> value.isEmpty() || Boolean.parseBoolean(value))
-                .orElse(false);
+                .orElse(defaultValue);
     }
 
     /** Returns the settings that are not input files. An empty value means that the setting is absent. */
@@ -148,22 +186,26 @@ public final class DavitPlugin implements Plugin<Project> {
 
     /** The project's dependencies plus the generator, resolved together so that each library has one version. */
     private static Configuration generatorClassPath(Project project) {
-        Configuration generator = project.getConfigurations().create("davitGenerator");
-        generator.setCanBeConsumed(false);
+        Configuration generator = toolClassPath(project, "davitGenerator", "davit-generator");
+        for (String name : List.of("implementation", "compileOnly", "runtimeOnly")) {
+            generator.extendsFrom(project.getConfigurations().getByName(name));
+        }
+        return generator;
+    }
+
+    private static Configuration toolClassPath(Project project, String name, String artifact) {
+        Configuration tool = project.getConfigurations().create(name);
+        tool.setCanBeConsumed(false);
         ObjectFactory objects = project.getObjects();
-        generator
-                .getAttributes()
+        tool.getAttributes()
                 .attribute(Usage.USAGE_ATTRIBUTE, objects.named(Usage.class, Usage.JAVA_RUNTIME))
                 .attribute(Category.CATEGORY_ATTRIBUTE, objects.named(Category.class, Category.LIBRARY))
                 .attribute(
                         TargetJvmEnvironment.TARGET_JVM_ENVIRONMENT_ATTRIBUTE,
                         objects.named(TargetJvmEnvironment.class, TargetJvmEnvironment.STANDARD_JVM));
-        for (String name : List.of("implementation", "compileOnly", "runtimeOnly")) {
-            generator.extendsFrom(project.getConfigurations().getByName(name));
-        }
         String version = ResourceBundle.getBundle("io.davit.gradle.davit").getString("version");
-        project.getDependencies().add(generator.getName(), "io.davit:davit-generator:" + version);
-        return generator;
+        project.getDependencies().add(name, "io.davit:" + artifact + ":" + version);
+        return tool;
     }
 
     /** Operators in other projects of the build, and in modules of the project's group, belong to the application. */

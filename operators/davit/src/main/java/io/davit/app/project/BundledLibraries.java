@@ -48,6 +48,7 @@ final class BundledLibraries {
             "davit-crds",
             "davit-development",
             "davit-operator-test",
+            "davit-image",
             "davit-maven-plugin",
             "io.davit.gradle.plugin");
 

@@ -166,12 +166,13 @@ class UmbrellaChartIT extends BundledOperatorsContract {
         author.run("cd ../web-pages");
         // The project's default base image would have to be pulled.
         String base = Checkout.artifact("davit-base", "tar");
-        author.run("./mvnw package jib:buildTar -DskipTests -Dimage=web-pages:jib -Djib.from.image=tar://" + base);
+        author.run("./mvnw package -DskipTests");
+        author.run("./mvnw davit:image -Ddavit.image=by-plugin -Ddavit.aot=false -Ddavit.baseImage=tar://" + base);
         author.run("buildah --root ../images --runroot ../run --storage-driver vfs build --isolation chroot"
                 + " --build-arg BASE_IMAGE=docker-archive:" + base
                 + " --tag docker-archive:target/image.tar:web-pages:0.1.0-SNAPSHOT .");
-        for (String image : List.of("target/image.tar", "target/jib-image.tar")) {
-            node.importArchive(quote(author.directory().resolve(image)));
+        for (String image : List.of("target/image.tar", "target/davit/image/*.tar")) {
+            node.importArchive(quote(author.directory()) + "/" + image);
         }
         String inProject = "cd " + quote(author.directory()) + "\n";
         Guide guide = Guide.page("first-chart.md");
@@ -183,7 +184,8 @@ class UmbrellaChartIT extends BundledOperatorsContract {
         assertThat(node.run(guide.command("kubectl exec"))).contains("<h1>Ahoy</h1>");
         assertThat(node.run("kubectl logs deployment/web-pages")).doesNotContain("[aot");
 
-        node.run(inProject + "helm upgrade web-pages target/davit/chart --reuse-values --set image.tag=jib --wait");
+        node.run(inProject
+                + "helm upgrade web-pages target/davit/chart --reuse-values --set image.repository=by-plugin --wait");
     }
 
     /** Last, because the other operators also notice a restart of the API server. */
