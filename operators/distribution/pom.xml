@@ -10,17 +10,25 @@
 
   <artifactId>davit-distribution</artifactId>
   <name>Davit distribution</name>
-  <description>Builds the jar, Debian package, container images and Helm charts in target/dist. Requires -Pdistribution and Debian.</description>
+  <description>Builds the jar, Debian package, container images and Helm charts in target/dist. Requires -Pdistribution, and Debian unless davit.baseImage is set.</description>
 
   <properties>
     <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The images to build. -->
     <davit.images>davit,davit-admission-webhooks,davit-backup,davit-backup-data-mover,davit-etcd-snapshot,davit-hpa</davit.images>
-    <!-- Where to push them, such as registry.example.com/davit; empty saves them as files. -->
+    <!-- Where to push them, such as registry.example.com/davit; empty only saves them as files. -->
     <davit.registry></davit.registry>
+    <!-- An image with Java 25, as a reference or tar://FILE. Empty builds the bases from this machine's Debian packages. -->
+    <davit.baseImage></davit.baseImage>
+    <!-- With davit.baseImage: the data mover's base, and the image to copy restic from. -->
+    <davit.dataMoverBaseImage>debian:13-slim</davit.dataMoverBaseImage>
+    <davit.resticImage>restic/restic:0.18.1</davit.resticImage>
+    <!-- Empty means linux/amd64,linux/arm64 with davit.baseImage, and otherwise this machine's architecture. -->
+    <davit.platforms></davit.platforms>
     <!-- false omits the AOT caches, the only part of the build that is not reproducible. -->
     <davit.aot>true</davit.aot>
+    <scripts.phase>package</scripts.phase>
     <!-- The version that Jib is built with. -->
     <google-http-client.version>1.42.2</google-http-client.version>
   </properties>
@@ -38,16 +46,8 @@
 
   <dependencies>
     <dependency>
-      <groupId>com.google.cloud.tools</groupId>
-      <artifactId>jib-core</artifactId>
-      <version>0.28.1</version>
-      <exclusions>
-        <!-- Guava and Jib's HTTP client require different versions, and nothing needs them at run time. -->
-        <exclusion>
-          <groupId>com.google.j2objc</groupId>
-          <artifactId>j2objc-annotations</artifactId>
-        </exclusion>
-      </exclusions>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-image</artifactId>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -87,7 +87,6 @@
             <VERSION>${project.version}</VERSION>
             <TIMESTAMP>${project.build.outputTimestamp}</TIMESTAMP>
             <IMAGES>${davit.images}</IMAGES>
-            <AOT>${davit.aot}</AOT>
           </environmentVariables>
         </configuration>
         <executions>
@@ -108,13 +107,13 @@
             </configuration>
           </execution>
           <execution>
-            <id>files</id>
-            <phase>package</phase>
+            <id>base</id>
+            <phase>${scripts.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>src/main/sh/build</executable>
+              <executable>src/main/sh/base</executable>
             </configuration>
           </execution>
           <execution>
@@ -126,31 +125,32 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-Ddavit.checkout=${project.basedir}/../..</argument>
+                <argument>-Ddavit.target=${project.build.directory}</argument>
+                <argument>-Ddavit.version=${project.version}</argument>
+                <argument>-Ddavit.timestamp=${project.build.outputTimestamp}</argument>
+                <argument>-Ddavit.images=${davit.images}</argument>
                 <argument>-Ddavit.registry=${davit.registry}</argument>
+                <argument>-Ddavit.baseImage=${davit.baseImage}</argument>
+                <argument>-Ddavit.dataMoverBaseImage=${davit.dataMoverBaseImage}</argument>
+                <argument>-Ddavit.resticImage=${davit.resticImage}</argument>
+                <argument>-Ddavit.platforms=${davit.platforms}</argument>
+                <argument>-Ddavit.aot=${davit.aot}</argument>
                 <argument>-classpath</argument>
                 <classpath />
                 <argument>io.davit.distribution.Images</argument>
-                <argument>${project.build.directory}</argument>
-                <argument>${project.version}</argument>
-                <argument>${project.build.outputTimestamp}</argument>
-                <argument>${davit.images}</argument>
               </arguments>
             </configuration>
           </execution>
           <execution>
-            <id>checksums</id>
-            <phase>package</phase>
+            <id>packages</id>
+            <phase>${scripts.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>sh</executable>
-              <workingDirectory>${project.build.directory}/dist</workingDirectory>
-              <arguments>
-                <argument>-c</argument>
-                <argument>sha256sum davit* &gt;SHA256SUMS</argument>
-              </arguments>
+              <executable>src/main/sh/packages</executable>
             </configuration>
           </execution>
         </executions>
@@ -174,4 +174,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Skips the scripts, which need Debian. -->
+    <profile>
+      <id>images-only</id>
+      <activation>
+        <property>
+          <name>davit.baseImage</name>
+        </property>
+      </activation>
+      <properties>
+        <scripts.phase>none</scripts.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -1,153 +1,147 @@
 package io.davit.distribution;
 
-import com.google.cloud.tools.jib.api.Containerizer;
-import com.google.cloud.tools.jib.api.ImageReference;
-import com.google.cloud.tools.jib.api.InvalidImageReferenceException;
-import com.google.cloud.tools.jib.api.Jib;
-import com.google.cloud.tools.jib.api.JibContainer;
 import com.google.cloud.tools.jib.api.JibContainerBuilder;
-import com.google.cloud.tools.jib.api.RegistryImage;
-import com.google.cloud.tools.jib.api.TarImage;
-import com.google.cloud.tools.jib.api.buildplan.AbsoluteUnixPath;
-import com.google.cloud.tools.jib.api.buildplan.Platform;
-import com.google.cloud.tools.jib.api.buildplan.Port;
-import com.google.cloud.tools.jib.frontend.CredentialRetrieverFactory;
+import io.davit.image.Architecture;
+import io.davit.image.ImageBuildException;
+import io.davit.image.ImageBuilder;
+import io.davit.image.ImageRegistry;
+import io.davit.image.Jvm;
+import io.davit.image.SavedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 
-/** Assembles the layers that {@code src/main/sh/build} produced into images, and saves or pushes them. */
+/** Saves the bundled images for each architecture. If a registry is set, pushes them after all have been built. */
 public final class Images {
 
-    private static final String HOME = "/usr/lib/davit";
-    private static final String DATA = "/var/lib/davit";
-    private static final String DATA_MOVER = "davit-backup-data-mover";
+    private final Build build;
+    private final ImageBuilder builder;
+    private final TrainingCluster cluster;
+    private final Map<Architecture, BaseImages> bases = new EnumMap<>(Architecture.class);
+    private final Map<String, Map<Architecture, SavedImage>> saved = new ConcurrentSkipListMap<>();
 
-    private final Path target;
-    private final Path layers;
-    private final String version;
-    private final Instant time;
-
-    private Images(Path target, String version, Instant time) {
-        this.target = target;
-        this.layers = target.resolve("layers");
-        this.version = version;
-        this.time = time;
+    private Images(Build build, ImageBuilder builder, TrainingCluster cluster) {
+        this.build = build;
+        this.builder = builder;
+        this.cluster = cluster;
     }
 
-    /**
-     * Takes the build directory, the version, the timestamp for all files, and comma-separated image names. The {@code
-     * davit.registry} property sets the registry to push to.
-     */
-    public static void main(String... arguments) throws Exception {
-        Images images = new Images(Path.of(arguments[0]), arguments[1], Instant.parse(arguments[2]));
-        // The base comes first, so that the others find its compressed layers in the cache.
-        images.write("davit-base", images.base());
-        try (ExecutorService executor =
-                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            List<Future<JibContainer>> builds = Stream.of(arguments[3].split(","))
-                    .map(name -> executor.submit(() -> images.write(name, images.named(name))))
-                    .toList();
-            for (Future<JibContainer> build : builds) {
-                build.get();
+    /** Reads the parameters from system properties. */
+    public static void main(String... arguments) throws IOException, InterruptedException {
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy)));
+        try {
+            run(Build.of(System.getProperties()));
+        } catch (ImageBuildException e) {
+            System.err.println("error: " + e.getMessage());
+            System.exit(1);
+        }
+    }
+
+    static void run(Build build) throws IOException, InterruptedException {
+        Path digests = build.target().resolve("image-digests.txt");
+        Path directory = build.target().resolve("images");
+        Files.deleteIfExists(digests);
+        FileUtils.deleteDirectory(directory.toFile());
+        try (ImageBuilder builder = new ImageBuilder(directory);
+                TrainingCluster cluster = new TrainingCluster(build.davitJar(), builder.newDirectory())) {
+            Images images = new Images(build, builder, cluster);
+            images.prepareBases();
+            images.saveAll();
+            if (!build.registry().isEmpty()) {
+                Files.write(digests, images.pushAll());
             }
         }
     }
 
-    private JibContainerBuilder named(String name) throws IOException {
-        return switch (name) {
-            case "davit" -> controlPlane();
-            case DATA_MOVER -> dataMover();
-            default -> operator(name);
-        };
-    }
-
-    private JibContainerBuilder libraries() throws IOException {
-        String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
-        return Jib.fromScratch()
-                .setPlatforms(Set.of(new Platform(architecture, "linux")))
-                .setCreationTime(time)
-                .addFileEntriesLayer(Layer.of(layers.resolve("base"), time))
-                .setUser(Layer.USER);
-    }
-
-    /**
-     * Returns the Java-only base image. Users' operators can build on it, so it has no labels that they would inherit.
-     */
-    private JibContainerBuilder base() throws IOException {
-        return libraries()
-                .addFileEntriesLayer(Layer.of(layers.resolve("runtime"), time))
-                .addEnvironmentVariable("PATH", HOME + "/runtime/bin:/usr/bin:/bin")
-                .addEnvironmentVariable("LANG", "C.UTF-8");
-    }
-
-    /** Returns the data mover image: a shell, restic and GNU tar, without Java. */
-    private JibContainerBuilder dataMover() throws IOException {
-        return labeled(DATA_MOVER, libraries())
-                .addFileEntriesLayer(Layer.of(layers.resolve("shell"), time))
-                .addFileEntriesLayer(Layer.of(layers.resolve("data-mover"), time))
-                .addEnvironmentVariable("PATH", "/usr/bin:/bin")
-                .setProgramArguments("sh");
-    }
-
-    private JibContainerBuilder controlPlane() throws IOException {
-        return with("davit", base().addFileEntriesLayer(Layer.of(layers.resolve("shell"), time)))
-                .setEntrypoint("davit")
-                .setProgramArguments("up", "--bind-address", "0.0.0.0")
-                .setWorkingDirectory(AbsoluteUnixPath.get(DATA))
-                .addEnvironmentVariable("DAVIT_JAVA_OPTIONS", "-XX:MaxRAMPercentage=60")
-                .addExposedPort(Port.tcp(6443));
-    }
-
-    private JibContainerBuilder operator(String name) throws IOException {
-        List<String> command = new ArrayList<>(List.of("java", "@" + HOME + "/jvm.options"));
-        if (Files.exists(layers.resolve(name + "/cache" + HOME + "/davit.aot"))) {
-            command.add("-XX:AOTCache=" + HOME + "/davit.aot");
+    private void prepareBases() throws IOException {
+        for (Architecture architecture : build.architectures()) {
+            if (build.usesDebianPackages()) {
+                BaseImages debian = new DebianBaseImages(build, builder);
+                bases.put(architecture, debian);
+                saved.put("davit-base", Map.of(architecture, debian.java().image()));
+            } else {
+                bases.put(architecture, PulledBaseImages.pull(build, builder, architecture));
+            }
         }
-        command.addAll(List.of("-jar", HOME + "/davit.jar"));
-        return with(name, base()).setEntrypoint(command);
     }
 
-    private JibContainerBuilder with(String name, JibContainerBuilder image) throws IOException {
-        for (String layer : List.of("libraries", "application", "cache")) {
-            image.addFileEntriesLayer(Layer.of(layers.resolve(name).resolve(layer), time));
+    private void saveAll() throws IOException, InterruptedException {
+        try (ExecutorService executor = Executors.newCachedThreadPool()) {
+            List<Future<?>> tasks = new ArrayList<>();
+            for (String name : build.images()) {
+                tasks.add(executor.submit(() -> saved.put(name, save(name))));
+            }
+            if (build.usesDebianPackages() && !build.images().contains(Build.CONTROL_PLANE)) {
+                tasks.add(executor.submit(() -> prepare(Build.CONTROL_PLANE))); // for the Debian package
+            }
+            for (Future<?> task : tasks) {
+                task.get();
+            }
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e);
         }
-        return labeled(name, image);
     }
 
-    private JibContainerBuilder labeled(String name, JibContainerBuilder image) {
-        return image.addLabel("org.opencontainers.image.title", name)
-                .addLabel("org.opencontainers.image.version", version)
-                .addLabel("org.opencontainers.image.licenses", "Apache-2.0");
-    }
-
-    private JibContainer write(String name, JibContainerBuilder image) throws Exception {
-        Path cache = layers.resolve("compressed");
-        var written = image.containerize(
-                destination(name).setApplicationLayersCache(cache).setBaseImageLayersCache(cache));
-        System.out.println(written.getTargetImage() + " " + written.getImageId());
-        return written;
-    }
-
-    private Containerizer destination(String name) throws InvalidImageReferenceException {
-        String registry = System.getProperty("davit.registry", "");
-        if (registry.isEmpty()) {
-            Path file = target.resolve("dist").resolve(name + "-" + version + ".tar");
-            return Containerizer.to(TarImage.at(file).named(name + ":" + version));
+    private Map<Architecture, SavedImage> save(String name) throws IOException {
+        Map<Architecture, SavedImage> images = new EnumMap<>(Architecture.class);
+        Application application = null;
+        for (var entry : bases.entrySet()) {
+            Architecture architecture = entry.getKey();
+            BaseImages base = entry.getValue();
+            JibContainerBuilder image;
+            if (name.equals(Build.DATA_MOVER)) {
+                image = base.dataMover().setEntrypoint(List.of()).setProgramArguments("sh");
+            } else {
+                image = name.equals(Build.CONTROL_PLANE)
+                        ? base.controlPlane()
+                        : base.java().image().extend();
+                if (application == null) {
+                    application = prepare(name);
+                }
+                application.addTo(image, architecture, base.java().trainingJvm().isPresent());
+            }
+            image.setCreationTime(build.time())
+                    .addLabel("org.opencontainers.image.title", name)
+                    .addLabel("org.opencontainers.image.version", build.version())
+                    .addLabel("org.opencontainers.image.licenses", "Apache-2.0");
+            Path file = build.archive(name, architecture);
+            images.put(architecture, builder.save(image, build.localName(name), file));
+            System.out.println("Saved " + file);
         }
-        ImageReference reference = ImageReference.parse(registry + "/" + name + ":" + version);
-        CredentialRetrieverFactory credentials = CredentialRetrieverFactory.forImage(reference, event -> {});
-        boolean local = Set.of("localhost", "127.0.0.1")
-                .contains(reference.getRegistry().split(":")[0]);
-        return Containerizer.to(RegistryImage.named(reference).addCredentialRetriever(credentials.dockerConfig()))
-                .setAllowInsecureRegistries(local);
+        return images;
+    }
+
+    private Application prepare(String name) throws IOException {
+        Path parent = build.usesDebianPackages() ? build.target().resolve("layers") : builder.newDirectory();
+        Application application = new Application(build, name, parent.resolve(name));
+        application.layOut();
+        Optional<Jvm> jvm = Optional.ofNullable(bases.get(Architecture.ofThisMachine()))
+                .flatMap(base -> base.java().trainingJvm());
+        if (jvm.isPresent()) {
+            application.train(jvm.get(), cluster);
+        }
+        return application;
+    }
+
+    private List<String> pushAll() throws IOException {
+        List<String> references = new ArrayList<>();
+        for (var image : saved.entrySet()) {
+            references.add(ImageRegistry.push(build.remoteName(image.getKey()), image.getValue()));
+            System.out.println("Pushed " + references.getLast());
+        }
+        return references;
     }
 }

@@ -28,14 +28,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ThirdPartyLicenses {
 
-    /** The directory of each application's module, by image name. */
-    private static final Map<String, String> MODULES = Map.of(
-            "davit", "operators/davit",
-            "davit-admission-webhooks", "admission-webhooks",
-            "davit-backup", "operators/backup",
-            "davit-etcd-snapshot", "operators/etcd-snapshot",
-            "davit-hpa", "operators/hpa");
-
     /** Licenses whose text is Davit's own LICENSE, or that require no attribution. */
     private static final List<String> WITHOUT_NOTICE = List.of("Apache-2.0", "Apache 2 License", "MIT-0", "CC0-1.0");
 
@@ -50,7 +42,7 @@ public final class ThirdPartyLicenses {
     /** Takes the checkout, the version, the output directory, and comma-separated image names, which become subdirectories. */
     public static void main(String... arguments) throws IOException {
         Path checkout = Path.of(arguments[0]);
-        for (Map.Entry<String, String> module : MODULES.entrySet()) {
+        for (Map.Entry<String, String> module : Build.MODULES.entrySet()) {
             String name = module.getKey();
             if (!List.of(arguments[3].split(",")).contains(name)) {
                 continue;

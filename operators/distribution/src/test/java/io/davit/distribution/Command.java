@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** A line for the shell, running. */
 final class Command implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private final String line;
     private final Path output;

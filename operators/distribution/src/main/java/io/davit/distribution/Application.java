@@ -1,0 +1,153 @@
+package io.davit.distribution;
+
+import com.google.cloud.tools.jib.api.JibContainerBuilder;
+import com.google.cloud.tools.jib.api.buildplan.AbsoluteUnixPath;
+import com.google.cloud.tools.jib.api.buildplan.Port;
+import io.davit.image.Architecture;
+import io.davit.image.Jvm;
+import io.davit.image.Layers;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.apache.commons.io.FileUtils;
+
+/**
+ * The files of a bundled Java application, in the root directories {@code application}, {@code native-ARCH} and {@code
+ * cache}. The Debian package is built from the same directories.
+ */
+record Application(Build build, String name, Path directory) {
+
+    static final String HOME = "/usr/lib/davit";
+
+    private static final String DATA = "/var/lib/davit";
+
+    static Path homeIn(Path root) {
+        return root.resolve(HOME.substring(1));
+    }
+
+    private Path home(String root) {
+        return homeIn(directory.resolve(root));
+    }
+
+    private boolean isControlPlane() {
+        return name.equals(Build.CONTROL_PLANE);
+    }
+
+    /** Writes everything but the AOT cache. */
+    void layOut() throws IOException {
+        Path home = home("application");
+        if (isControlPlane()) {
+            FileUtils.copyToDirectory(
+                    List.of(
+                            build.davitJar().toFile(),
+                            build.checkout()
+                                    .resolve("operators/davit/src/main/jvm.options")
+                                    .toFile()),
+                    home.toFile());
+            FileUtils.copyToDirectory(build.davitJar().resolveSibling("lib").toFile(), home.toFile());
+            extractRocksDb(home.resolve("lib"));
+            // A checkout on Windows may have CRLF line endings.
+            Files.writeString(
+                    Files.createDirectories(directory.resolve("application/usr/bin"))
+                            .resolve("davit"),
+                    Files.readString(build.source("sh/davit")).replace("\r\n", "\n"));
+        } else {
+            String jar = "%s/target/%s-%s-application.jar".formatted(Build.MODULES.get(name), name, build.version());
+            Jvm.current().extract(build.checkout().resolve(jar), home.resolve("davit.jar"));
+            Files.copy(build.source("operator.options"), home.resolve("jvm.options"));
+        }
+        Jvm.run(
+                Jvm.current()
+                        .command(
+                                "-cp",
+                                build.davitJar().toString(),
+                                "io.davit.app.jvm.CacheableJars",
+                                home.resolve("lib").toString()),
+                "cannot rewrite the libraries of " + name);
+        FileUtils.copyDirectory(build.target().resolve("licenses").resolve(name).toFile(), home.toFile());
+        build.layers().stamp(directory);
+    }
+
+    /** RocksDB's jar has 90 MB of native libraries for a dozen platforms. Each image gets only its own, extracted. */
+    private void extractRocksDb(Path libraries) throws IOException {
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(libraries, "rocksdbjni-*.jar")) {
+            for (Path jar : jars) {
+                try (FileSystem content = FileSystems.newFileSystem(jar);
+                        DirectoryStream<Path> all = Files.newDirectoryStream(content.getPath("/"), "librocksdbjni*")) {
+                    for (Architecture architecture : build.architectures()) {
+                        String library = switch (architecture) {
+                            case AMD64 -> "librocksdbjni-linux64.so";
+                            case ARM64 -> "librocksdbjni-linux-aarch64.so";
+                        };
+                        Files.copy(
+                                content.getPath(library),
+                                Files.createDirectories(nativeLibraries(architecture))
+                                        .resolve(library),
+                                StandardCopyOption.REPLACE_EXISTING);
+                    }
+                    for (Path library : all) {
+                        Files.delete(library);
+                    }
+                }
+            }
+        }
+    }
+
+    private Path nativeLibraries(Architecture architecture) {
+        return home("native-" + architecture).resolve("native");
+    }
+
+    void train(Jvm jvm, TrainingCluster cluster) throws IOException {
+        Path home = home("application");
+        Path cache = home("cache").resolve("davit.aot");
+        String options = "@" + home.resolve("jvm.options");
+        String jar = home.resolve("davit.jar").toString();
+        if (isControlPlane()) {
+            String libraries = "-Djava.library.path=" + nativeLibraries(Architecture.ofThisMachine());
+            jvm.train(directory, cache, Map.of(), List.of(options, libraries, "-jar", jar, "train"));
+        } else {
+            jvm.train(
+                    directory,
+                    cache,
+                    Map.of("KUBECONFIG", cluster.kubeconfig().toString()),
+                    List.of(options, "-Dspring.context.exit=onRefresh", "-jar", jar));
+        }
+    }
+
+    /** Adds the layers, from the least to the most frequently changed, and the command. */
+    void addTo(JibContainerBuilder image, Architecture architecture, boolean withCache) throws IOException {
+        Layers layers = build.layers();
+        if (isControlPlane()) {
+            image.addFileEntriesLayer(layers.writableDirectory(DATA))
+                    .addFileEntriesLayer(layers.of(directory.resolve("native-" + architecture)))
+                    .setEntrypoint("davit")
+                    .setProgramArguments("up", "--bind-address", "0.0.0.0")
+                    .setWorkingDirectory(AbsoluteUnixPath.get(DATA))
+                    .addEnvironmentVariable("DAVIT_JAVA_OPTIONS", "-XX:MaxRAMPercentage=60")
+                    .addExposedPort(Port.tcp(6443));
+        } else {
+            List<String> command = new ArrayList<>(List.of("java", "@" + HOME + "/jvm.options"));
+            if (withCache) {
+                command.add("-XX:AOTCache=" + HOME + "/davit.aot");
+            }
+            command.addAll(List.of("-jar", HOME + "/davit.jar"));
+            image.setEntrypoint(command);
+        }
+        Predicate<String> thirdParty =
+                path -> path.startsWith(HOME + "/lib/") && !path.startsWith(HOME + "/lib/davit-");
+        image.addFileEntriesLayer(layers.of(directory.resolve("application"), thirdParty))
+                .addFileEntriesLayer(layers.of(directory.resolve("application"), thirdParty.negate()))
+                .addEnvironmentVariable("LANG", "C.UTF-8");
+        if (withCache) {
+            image.addFileEntriesLayer(layers.of(directory.resolve("cache")));
+        }
+    }
+}
