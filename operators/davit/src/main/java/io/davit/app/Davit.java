@@ -30,6 +30,7 @@ import io.davit.app.snapshot.SnapshotCommand;
 import io.davit.app.store.StoreCommand;
 import io.davit.app.up.TrainCommand;
 import io.davit.app.up.UpCommand;
+import io.davit.model.proxy.DefaultTrustStore;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;
@@ -97,6 +98,12 @@ public final class Davit implements Runnable {
 
     public static void main(String... arguments) {
         shareProcessors();
+        try {
+            DefaultTrustStore.extendFromEnvironment();
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
+            System.exit(CommandLine.ExitCode.USAGE);
+        }
         // Otherwise picocli searches all jars for Groovy.
         System.setProperty("picocli.disable.closures", "true");
         if (arguments.length > 0 && SERVERS.contains(arguments[0])) {

@@ -17,6 +17,7 @@ import java.net.http.HttpClient;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,15 +30,42 @@ public final class EnvironmentProxy extends ProxySelector {
 
     public static final EnvironmentProxy SYSTEM = new EnvironmentProxy(System.getenv());
 
-    private static final String ALWAYS_DIRECT = "localhost,127.0.0.0/8,::1,169.254.0.0/16,metadata.google.internal";
+    private static final String ALWAYS_DIRECT =
+            "localhost,127.0.0.0/8,::1,169.254.0.0/16,fd00:ec2::/32,metadata.google.internal";
 
     private final Map<String, String> environment;
 
     /** Shared, because only connections with the same authenticator are reused. */
     private final Authenticator credentials = new ProxyCredentials();
 
+    /** The JVM's selector, once this one has replaced it. */
+    private volatile @Nullable ProxySelector replaced;
+
     EnvironmentProxy(Map<String, String> environment) {
         this.environment = environment;
+    }
+
+    /**
+     * Makes this the JVM's default selector. The JVM itself ignores the proxy variables.
+     *
+     * @throws IllegalArgumentException if a variable is not an HTTP URL
+     */
+    public synchronized void setAsDefault() {
+        if (replaced == null
+                && !Stream.of("http", "https")
+                        .flatMap(scheme -> forScheme(scheme).stream())
+                        .toList()
+                        .isEmpty()) {
+            replaced = ProxySelector.getDefault();
+            ProxySelector.setDefault(this);
+            authenticator().ifPresent(Authenticator::setDefault);
+        }
+    }
+
+    /** Returns whether the target is exempt from the proxy. */
+    public boolean isDirect(URI target) {
+        String direct = ALWAYS_DIRECT + "," + variable("NO_PROXY").orElse("");
+        return Stream.of(direct.toLowerCase(Locale.ROOT).split("[,\\s]+")).anyMatch(rule -> matches(rule, target));
     }
 
     public boolean hasHttpsProxy() {
@@ -61,15 +89,15 @@ public final class EnvironmentProxy extends ProxySelector {
 
     @Override
     public List<Proxy> select(URI target) {
-        String direct = ALWAYS_DIRECT + "," + variable("NO_PROXY").orElse("");
-        if (Stream.of(direct.toLowerCase(Locale.ROOT).split("[,\\s]+")).anyMatch(rule -> matches(rule, target))) {
+        if (isDirect(target)) {
             return List.of(Proxy.NO_PROXY);
         }
         return forScheme(target.getScheme())
                 .map(url -> List.of(new Proxy(
                         Proxy.Type.HTTP,
                         InetSocketAddress.createUnresolved(url.getHost(), url.getPort() < 0 ? 80 : url.getPort()))))
-                .orElseGet(() -> ProxySelector.getDefault().select(target));
+                .orElseGet(() -> Objects.requireNonNullElseGet(replaced, ProxySelector::getDefault)
+                        .select(target));
     }
 
     @Override
@@ -129,7 +157,7 @@ public final class EnvironmentProxy extends ProxySelector {
     private final class ProxyCredentials extends Authenticator {
         @Override
         protected @Nullable PasswordAuthentication getPasswordAuthentication() {
-            if (getRequestorType() != RequestorType.PROXY) {
+            if (getRequestorType() != RequestorType.PROXY || getRequestingURL() == null) {
                 return null;
             }
             return forScheme(getRequestingURL().getProtocol())

@@ -3,7 +3,9 @@ package io.davit.model.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.InetSocketAddress;
 import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -42,5 +44,23 @@ class EnvironmentProxyTest {
         assertThatThrownBy(() -> proxy.select(URI.create("https://s3.test")))
                 .hasMessageContaining("HTTPS_PROXY")
                 .hasMessageNotContaining("secret");
+    }
+
+    @Test
+    void asTheDefaultItLeavesOtherSchemesToTheJvm() {
+        ProxySelector original = ProxySelector.getDefault();
+        try {
+            EnvironmentProxy proxy = new EnvironmentProxy(Map.of("HTTPS_PROXY", "http://proxy.example.com:3128"));
+            proxy.setAsDefault();
+            proxy.setAsDefault();
+
+            assertThat(ProxySelector.getDefault().select(URI.create("https://example.com")))
+                    .containsExactly(
+                            new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved("proxy.example.com", 3128)));
+            assertThat(ProxySelector.getDefault().select(URI.create("socket://example.com:5432")))
+                    .containsExactly(Proxy.NO_PROXY);
+        } finally {
+            ProxySelector.setDefault(original);
+        }
     }
 }

@@ -1,9 +1,11 @@
 package io.davit.operator.runtime.boot;
 
+import io.davit.model.proxy.EnvironmentProxy;
 import io.davit.operator.runtime.kubeconfig.KubeconfigException;
 import io.davit.operator.runtime.kubeconfig.KubeconfigFiles;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.utils.Utils;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -59,10 +61,21 @@ final class ClusterConfigs {
             KubeconfigFiles merged = files.isEmpty() ? null : KubeconfigFiles.read(files);
             return merged != null && (merged.hasCurrentContext() || StringUtils.hasLength(context))
                     ? merged.context(context, "", Clock.systemUTC()).config(Config::configFromSysPropsOrEnvVars)
-                    : Config.autoConfigure(null);
+                    : inCluster();
         } catch (KubeconfigException e) {
             throw failure(e);
         }
+    }
+
+    /** fabric8 does not match IPv6 addresses with {@code NO_PROXY}, and rejects wildcards in it. */
+    private static Config inCluster() {
+        Config config = Config.autoConfigure(null);
+        if (EnvironmentProxy.SYSTEM.hasHttpsProxy()
+                && EnvironmentProxy.SYSTEM.isDirect(URI.create(config.getMasterUrl()))) {
+            config.setHttpProxy(null);
+            config.setHttpsProxy(null);
+        }
+        return config;
     }
 
     static Config from(Path kubeconfig, @Nullable String context) {
