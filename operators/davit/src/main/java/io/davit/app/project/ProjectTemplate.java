@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -100,10 +101,12 @@ final class ProjectTemplate {
             }
         }
         for (ExistingCrd crd : variant.crds()) {
-            Path resources = Files.createDirectories(directory.resolve("src/test/resources"));
-            Files.writeString(
-                    resources.resolve(lowercase(crd) + ".yaml"),
-                    ExampleResource.of(crd).text());
+            for (String path : List.of("src/test/resources", "src/main/bundle/examples")) {
+                Path resources = Files.createDirectories(directory.resolve(path));
+                Files.writeString(
+                        resources.resolve(lowercase(crd) + ".yaml"),
+                        ExampleResource.of(crd).text());
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.davit.generator.build;
 
+import io.davit.generator.manifest.BundleExamples;
 import io.davit.generator.manifest.OlmBundle;
 import io.davit.generator.manifest.PlainManifests;
 import io.davit.generator.template.ChartRenderer;
@@ -47,7 +48,7 @@ final class RenderedFormats {
                 given.bundle(),
                 "the OLM bundle",
                 "skipBundle",
-                !own.isEmpty(),
+                !own.keySet().stream().allMatch(BundleExamples::isExample),
                 () -> OlmBundle.of(new ChartRenderer(chart), values, webhooks.get(), own));
     }
 

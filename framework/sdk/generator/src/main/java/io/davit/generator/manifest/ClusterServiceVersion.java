@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -74,6 +75,11 @@ final class ClusterServiceVersion {
     /** Returns whether OLM creates this object from the ClusterServiceVersion. */
     boolean contains(JsonNode object) {
         return contained.contains(object);
+    }
+
+    void addExamples(Map<String, String> files) {
+        tree.withObject("/metadata/annotations")
+                .put("alm-examples", BundleExamples.of(spec.at("/customresourcedefinitions/owned"), files));
     }
 
     private List<ObjectNode> ofKind(String kind) {

@@ -66,7 +66,7 @@ public final class OlmBundle {
      * @param values a YAML document of chart values
      * @param webhooks the admission webhooks, each with its {@code path}, whether it {@code mutates}, and the {@code webhook} entry
      * @param own the project's files: {@code clusterserviceversion.yaml} and {@code metadata/annotations.yaml} are JSON merge
-     *     patches, and others are added
+     *     patches, {@code examples/} has example resources, and others are added
      * @throws IllegalArgumentException if OLM cannot install what the chart does
      */
     public static Map<String, String> of(
@@ -81,6 +81,7 @@ public final class OlmBundle {
         List<ObjectNode> objects = new ArrayList<>(RenderedObjects.of(templates.values()));
 
         ClusterServiceVersion version = new ClusterServiceVersion(chart, objects);
+        version.addExamples(own);
         if (servesWebhooks) {
             List<Object> converted = YamlDocuments.parse("converted.yaml", chart.file("files/webhooks/converted.yaml"));
             version.addWebhooks(
@@ -89,6 +90,7 @@ public final class OlmBundle {
         }
         Map<String, String> files = new TreeMap<>(own);
         files.remove(CSV);
+        files.keySet().removeIf(BundleExamples::isExample);
         files.put("manifests/" + chart.metadata("name") + "." + CSV, Yaml.of(patched(version.tree(), CSV, own)));
         objects.stream()
                 .filter(object -> !version.contains(object))

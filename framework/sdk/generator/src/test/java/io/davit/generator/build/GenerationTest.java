@@ -538,6 +538,29 @@ class GenerationTest {
     }
 
     @Test
+    void bundlesAnExampleOfEachKind() throws IOException {
+        add("io.davit.generator.samples.tenant.Tenants");
+        write(
+                "bundleFiles/examples/page.yaml",
+                "{apiVersion: example.com/v1, kind: WebPage, metadata: {name: a, namespace: b}, spec: {html: Hi}}");
+
+        generate();
+
+        JsonNode version = tree(read("bundle/manifests/web-pages.clusterserviceversion.yaml"));
+        assertThat(tree(version.at("/metadata/annotations/alm-examples").asText()))
+                .isEqualTo(tree("""
+                - {apiVersion: example.com/v1, kind: WebPage, metadata: {name: a}, spec: {html: Hi}}
+                - {apiVersion: example.com/v1, kind: Tenant, metadata: {name: example}, spec: {}}
+                """));
+        assertThat(files("bundle")).noneMatch(path -> path.startsWith("examples"));
+
+        write("bundleFiles/examples/page.yaml", "{apiVersion: example.com/v2, kind: WebPage}");
+        generate();
+
+        assertThat(warnings).anyMatch(text -> text.contains("examples/page.yaml: no CRD of the bundle serves"));
+    }
+
+    @Test
     void bundlesAClusterScopedKindForAllNamespacesOnly() throws IOException {
         add("io.davit.generator.samples.tenant.Tenants");
 
