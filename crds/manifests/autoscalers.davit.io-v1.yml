@@ -661,6 +661,8 @@ spec:
             - message: specify metrics, triggers or schedules
               rule: 'has(self.metrics) || has(self.triggers) || has(self.schedules)'
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               conditions:

@@ -224,6 +224,8 @@ spec:
             - message: a Git location cannot be read-only, because nothing is restored from it
               rule: '!has(self.git) || !has(self.readOnly) || !self.readOnly'
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               conditions:

@@ -70,6 +70,8 @@ spec:
             - message: locationRef.name is required
               rule: '!has(self.locationRef) || has(self.locationRef.name)'
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               completionTime:

@@ -68,6 +68,8 @@ spec:
             - message: backupRef.name is required
               rule: 'has(self.backupRef.name)'
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               bytes:

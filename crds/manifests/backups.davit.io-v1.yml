@@ -618,6 +618,8 @@ spec:
             - message: specify what to back up in source or sources
               rule: 'has(self.source) || has(self.sources)'
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               conditions:

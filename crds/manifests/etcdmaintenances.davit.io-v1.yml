@@ -65,6 +65,8 @@ spec:
             - etcd
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               conditions:

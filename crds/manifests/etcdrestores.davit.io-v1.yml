@@ -124,6 +124,8 @@ spec:
             - message: set toRevision or toTime, not both
               rule: '!has(self.toRevision) || !has(self.toTime)'
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               completionTime:

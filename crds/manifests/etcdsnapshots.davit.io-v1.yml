@@ -74,6 +74,8 @@ spec:
                 type: string
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               bytes:

@@ -114,6 +114,8 @@ spec:
             - schedule
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               conditions:

@@ -284,6 +284,8 @@ spec:
             - backup
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               changes:

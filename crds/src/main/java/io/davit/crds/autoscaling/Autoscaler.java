@@ -2,6 +2,7 @@ package io.davit.crds.autoscaling;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 @Group("davit.io")
 @Version("v1")
 @AdditionalPrinterColumn(name = "Active", jsonPath = ".status.conditions[?(@.type==\"Active\")].status")
+@Reconciled
 public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Status> implements Namespaced {
 
     @ValidationRule(value = "self.minReplicas <= self.maxReplicas", message = "minReplicas must not exceed maxReplicas")

@@ -2,6 +2,7 @@ package io.davit.crds.backup;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 @Group("davit.io")
 @Version("v1")
 @ShortNames("bk")
+@Reconciled
 public class Backup extends CustomResource<Backup.Spec, Backup.Status> implements Namespaced {
 
     /** How to treat a run that is due while another is in progress. */

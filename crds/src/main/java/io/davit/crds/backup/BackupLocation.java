@@ -2,6 +2,7 @@ package io.davit.crds.backup;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 @JsonClassDescription("A storage location for backups, and its encryption key.")
 @Group("davit.io")
 @Version("v1")
+@Reconciled
 public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLocation.Status> implements Namespaced {
 
     @ValidationRule(

@@ -3,6 +3,7 @@ package io.davit.crds.backup;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
         + " a BackupRun or its Backup does not delete the stored backup; retention and BackupRunDeletions do.")
 @Group("davit.io")
 @Version("v1")
+@Reconciled
 public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> implements Namespaced {
 
     @ValidationRule(value = "has(self.backupRef.name)", message = "backupRef.name is required")

@@ -3,6 +3,7 @@ package io.davit.crds.backup;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
         + " BackupRunDeletion runs once; create another one to try again.")
 @Group("davit.io")
 @Version("v1")
+@Reconciled
 public class BackupRunDeletion extends CustomResource<BackupRunDeletion.Spec, BackupRunDeletion.Status>
         implements Namespaced {
 

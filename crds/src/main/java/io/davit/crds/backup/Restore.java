@@ -3,6 +3,7 @@ package io.davit.crds.backup;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 @JsonClassDescription("Restores a backup. A Restore runs once; to restore again, create one with another name.")
 @Group("davit.io")
 @Version("v1")
+@Reconciled
 public class Restore extends CustomResource<Restore.Spec, Restore.Status> implements Namespaced {
 
     /** How to treat an existing object that differs from the backup. */

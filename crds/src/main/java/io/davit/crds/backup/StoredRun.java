@@ -19,7 +19,11 @@ import java.time.Instant;
 @Group("davit.io")
 @Version("v1")
 // No controller reconciles this kind, so the chart includes its manifest as is.
-@Annotations("helm.sh/resource-policy=keep")
+@Annotations({
+    "helm.sh/resource-policy=keep",
+    "argocd.argoproj.io/sync-options=Prune=false,Delete=false",
+    "kustomize.toolkit.fluxcd.io/prune=disabled"
+})
 // Moves the default columns, which say nothing about the run, to the wide output.
 @AdditionalPrinterColumn(name = "Ready", jsonPath = ".status.conditions[?(@.type==\"Ready\")].status", priority = 1)
 @AdditionalPrinterColumn(

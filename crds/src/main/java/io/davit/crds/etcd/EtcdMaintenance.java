@@ -2,6 +2,7 @@ package io.davit.crds.etcd;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 @JsonClassDescription("Defragments the members of an etcd cluster and recovers from NOSPACE alarms.")
 @Group("davit.io")
 @Version("v1")
+@Reconciled
 public class EtcdMaintenance extends CustomResource<EtcdMaintenance.Spec, EtcdMaintenance.Status>
         implements Namespaced {
 

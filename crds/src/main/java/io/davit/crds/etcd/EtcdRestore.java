@@ -3,6 +3,7 @@ package io.davit.crds.etcd;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.crds.backup.Failure;
+import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
         + " name or spec.")
 @Group("davit.io")
 @Version("v1")
+@Reconciled
 public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.Status> implements Namespaced {
 
     @ValidationRule(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Failure;
+import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
         + " schedule's retention does.")
 @Group("davit.io")
 @Version("v1")
+@Reconciled
 public class EtcdSnapshot extends CustomResource<EtcdSnapshot.Spec, EtcdSnapshot.Status> implements Namespaced {
 
     public record Spec(

@@ -3,6 +3,7 @@ package io.davit.crds.etcd;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.crds.backup.Takeover;
+import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
         "Defines the schedule and retention of etcd snapshots. Changes between snapshots are recorded" + " as well.")
 @Group("davit.io")
 @Version("v1")
+@Reconciled
 public class EtcdSnapshotSchedule extends CustomResource<EtcdSnapshotSchedule.Spec, EtcdSnapshotSchedule.Status>
         implements Namespaced {
 

@@ -51,6 +51,7 @@ public final class CrdGenerator {
             Function<Class<?>, Optional<SourceCrd>> sources,
             Descriptions descriptions,
             Consumer<String> warnings) {
-        return new CrdReader(sources, descriptions, warnings).read(KindClasses.in(classes));
+        return new CrdReader(sources, descriptions, warnings)
+                .read(KindClasses.in(classes), KindClasses.reconciled(classes));
     }
 }

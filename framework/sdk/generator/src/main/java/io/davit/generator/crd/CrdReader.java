@@ -33,7 +33,7 @@ final class CrdReader {
         versions = new VersionReader(descriptions, new Diagnostics(mistakes, warnings));
     }
 
-    List<CustomResourceDefinition> read(List<Class<?>> kinds) {
+    List<CustomResourceDefinition> read(List<Class<?>> kinds, List<Class<?>> reconciled) {
         kinds.forEach(this::checkName);
         if (!mistakes.isEmpty()) {
             throw new CrdGenerationException(mistakes);
@@ -48,7 +48,11 @@ final class CrdReader {
                 made.add(existing(source.get(), classes));
             } else {
                 check(name, classes);
-                made.add(definition(classes));
+                CustomResourceDefinition definition = definition(classes);
+                if (classes.stream().anyMatch(reconciled::contains)) {
+                    StatusSchema.defaultToUnobserved(definition);
+                }
+                made.add(definition);
             }
         });
         if (!mistakes.isEmpty()) {

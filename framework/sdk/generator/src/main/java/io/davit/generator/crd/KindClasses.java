@@ -6,6 +6,7 @@ import io.davit.generator.josdk.Reconcilers;
 import io.davit.operator.ControllerFor;
 import io.davit.operator.Conversion;
 import io.davit.operator.Operator;
+import io.davit.operator.Reconciled;
 import io.davit.operator.plan.OperatorPlan;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.lang.reflect.Modifier;
@@ -26,6 +27,15 @@ final class KindClasses {
                 .filter(KindClasses::isKind)
                 .distinct()
                 .sorted(Comparator.comparing(Class::getName))
+                .toList();
+    }
+
+    /** Returns the kinds whose {@code observedGeneration} is known to be written. */
+    static List<Class<?>> reconciled(Collection<? extends Class<?>> classes) {
+        return classes.stream()
+                .flatMap(type -> kinds(type)
+                        .filter(kind ->
+                                type.isAnnotationPresent(Operator.class) || kind.isAnnotationPresent(Reconciled.class)))
                 .toList();
     }
 

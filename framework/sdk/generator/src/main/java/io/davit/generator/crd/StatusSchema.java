@@ -1,7 +1,9 @@
 package io.davit.generator.crd;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaPropsBuilder;
 import java.util.List;
@@ -18,7 +20,7 @@ final class StatusSchema {
     private StatusSchema() {}
 
     static void complete(JSONSchemaProps resource) {
-        JSONSchemaProps status = resource.getProperties().computeIfAbsent("status", name -> Schemas.object());
+        JSONSchemaProps status = status(resource);
         Map<String, JSONSchemaProps> fields = new TreeMap<>(status.getProperties());
         fields.put(
                 "observedGeneration",
@@ -27,6 +29,36 @@ final class StatusSchema {
         status.setProperties(fields);
         status.setType("object");
         Schemas.described(status, "The observed state, written by the operator.");
+    }
+
+    /**
+     * Gives a new resource a status that is behind its generation. Helm and Flux consider one without a status ready.
+     *
+     * @see <a href="https://github.com/kubernetes-sigs/cli-utils/tree/master/pkg/kstatus">kstatus</a>
+     */
+    static void defaultToUnobserved(CustomResourceDefinition definition) {
+        List<JSONSchemaProps> versions = definition.getSpec().getVersions().stream()
+                .map(version -> version.getSchema().getOpenAPIV3Schema())
+                .toList();
+        if (versions.stream().allMatch(StatusSchema::allowsDefault)) {
+            versions.forEach(resource -> status(resource)
+                    .setDefault(JsonNodeFactory.instance.objectNode().put("observedGeneration", -1)));
+        }
+    }
+
+    /** Whether a status without the author's fields is certain to be valid, and to stay without them. */
+    private static boolean allowsDefault(JSONSchemaProps resource) {
+        JSONSchemaProps status = status(resource);
+        return status.getDefault() == null
+                && status.getRequired().isEmpty()
+                && status.getXKubernetesValidations().isEmpty()
+                && status.getProperties().values().stream().allMatch(field -> field.getDefault() == null)
+                && resource.getXKubernetesValidations().stream()
+                        .noneMatch(rule -> rule.getRule().contains("status"));
+    }
+
+    private static JSONSchemaProps status(JSONSchemaProps resource) {
+        return resource.getProperties().computeIfAbsent("status", name -> Schemas.object());
     }
 
     /** A custom condition type may have additional fields. */

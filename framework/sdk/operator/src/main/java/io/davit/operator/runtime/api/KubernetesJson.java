@@ -14,8 +14,12 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyName;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.CreatorProperty;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
+import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -42,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 public final class KubernetesJson {
 
     private static final String CONDITIONS = "conditions";
-    private static final String GENERATION = "observedGeneration";
+    static final String GENERATION = "observedGeneration";
     private static final int BUFFERS = 16;
     private static final boolean HAS_JACKSON_3 =
             KubernetesJson.class.getResource("/tools/jackson/databind/JsonNode.class") != null;
@@ -134,6 +138,18 @@ public final class KubernetesJson {
     private static final class Readers extends BeanDeserializerModifier {
 
         private static final long serialVersionUID = 1;
+
+        @Override
+        public BeanDeserializerBuilder updateBuilder(
+                DeserializationConfig config, BeanDescription description, BeanDeserializerBuilder builder) {
+            SettableBeanProperty status = builder.findProperty(PropertyName.construct("status"));
+            if (status != null
+                    && !(status instanceof CreatorProperty)
+                    && CustomResource.class.isAssignableFrom(description.getBeanClass())) {
+                builder.addOrReplaceProperty(new StatusProperty(status), true);
+            }
+            return builder;
+        }
 
         @Override
         public JsonDeserializer<?> modifyDeserializer(

@@ -257,7 +257,7 @@ public final class Readiness {
     /** Whether a status or condition says that it describes an earlier generation. */
     private static boolean isOutdated(HasMetadata object, JsonNode statusOrCondition) {
         long observed = statusOrCondition.path("observedGeneration").asLong();
-        return observed > 0 && isStale(object, observed);
+        return observed != 0 && isStale(object, observed);
     }
 
     private static Stream<JsonNode> conditions(JsonNode status, String type) {

@@ -1,0 +1,49 @@
+package io.davit.operator.runtime.api;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
+import java.io.IOException;
+
+/**
+ * Reads the status of a custom resource, unless it is the CRD's default {@code {observedGeneration: -1}}. A resource
+ * that no operator has seen therefore has no status object, whose fields would all be null.
+ */
+final class StatusProperty extends SettableBeanProperty.Delegating {
+
+    private static final long serialVersionUID = 1;
+    private static final int UNOBSERVED = -1;
+
+    StatusProperty(SettableBeanProperty delegate) {
+        super(delegate);
+    }
+
+    @Override
+    protected SettableBeanProperty withDelegate(SettableBeanProperty other) {
+        return new StatusProperty(other);
+    }
+
+    @Override
+    public void deserializeAndSet(JsonParser parser, DeserializationContext context, Object resource)
+            throws IOException {
+        TokenBuffer status = context.bufferAsCopyOfValue(parser);
+        if (isDefault(status)) {
+            context.setAttribute(
+                    KubernetesJson.GENERATION, context.getNodeFactory().numberNode(UNOBSERVED));
+            return;
+        }
+        try (JsonParser buffered = status.asParserOnFirstToken()) {
+            super.deserializeAndSet(buffered, context, resource);
+        }
+    }
+
+    private static boolean isDefault(TokenBuffer status) throws IOException {
+        try (JsonParser parser = status.asParserOnFirstToken()) {
+            return KubernetesJson.GENERATION.equals(parser.nextFieldName())
+                    && parser.nextLongValue(0) == UNOBSERVED
+                    && parser.nextToken() == JsonToken.END_OBJECT;
+        }
+    }
+}
