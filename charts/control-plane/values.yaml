@@ -7,6 +7,20 @@ global:
   priorityClassName: ""
   # Merged with commonLabels.
   commonLabels: {}
+  # Whether the cluster assigns the pods' user and group IDs: true, false, or auto to detect OpenShift.
+  assignedUIDs: auto
+  # An HTTP proxy for connections that leave the cluster.
+  egressProxy:
+    # Such as http://proxy.example.com:3128.
+    url: ""
+    # For a URL with a password: a Secret that has it under the key url.
+    secretName: ""
+    # Domains, IP addresses and CIDRs to reach directly, besides the API server, .svc and .cluster.local.
+    noProxy: []
+  # A ConfigMap with PEM certificates to trust in addition to the public CAs. Pods read it when they start.
+  trustedCA:
+    configMapName: ""
+    key: ca-bundle.crt
 
 image:
   repository: davit
@@ -52,6 +66,8 @@ networkPolicy:
   enabled: false
   from:
   - podSelector: {}
+  # If not empty, the pod can reach only DNS and what these rules allow. They must include the host cluster's API server.
+  egress: []
 
 resources:
   requests:
@@ -62,7 +78,7 @@ resources:
 
 podSecurityContext:
   runAsNonRoot: true
-  # Set to null if the cluster assigns the IDs, as OpenShift does.
+  # The ID 1000 is omitted with global.assignedUIDs.
   runAsUser: 1000
   fsGroup: 1000
   fsGroupChangePolicy: OnRootMismatch

@@ -8,6 +8,20 @@ global:
   priorityClassName: ""
   # Merged with commonLabels.
   commonLabels: {}
+  # Whether the cluster assigns the pods' user and group IDs: true, false, or auto to detect OpenShift.
+  assignedUIDs: auto
+  # An HTTP proxy for connections that leave the cluster.
+  egressProxy:
+    # Such as http://proxy.example.com:3128.
+    url: ""
+    # For a URL with a password: a Secret that has it under the key url.
+    secretName: ""
+    # Domains, IP addresses and CIDRs to reach directly, besides the API server, .svc and .cluster.local.
+    noProxy: []
+  # A ConfigMap with PEM certificates to trust in addition to the public CAs. Pods read it when they start.
+  trustedCA:
+    configMapName: ""
+    key: ca-bundle.crt
 
 image:
   repository: davit-hpa
@@ -43,6 +57,8 @@ javaOptions: -XX:MaxRAMPercentage=50
 crds:
   # Install the CRDs. If several releases share a cluster, enable this in only one of them.
   install: true
+  # Names of CRDs to omit, because something else installs them.
+  exclude: []
 
 rbac:
   create: true
@@ -80,6 +96,17 @@ dashboards:
   labels:
     grafana_dashboard: "1"
 
+networkPolicy:
+  enabled: false
+  # The peers that may reach managementPort. Defaults to the pods of the release's namespace.
+  metricsFrom: []
+  # The peers that may reach the webhooks, if there are any. Defaults to all, because the API server's source address differs among clusters.
+  webhooksFrom: []
+  # Additional ingress rules.
+  ingress: []
+  # If not empty, the pods can reach only DNS and what these rules allow. They must include the API server.
+  egress: []
+
 resources:
   requests:
     cpu: 50m
@@ -89,7 +116,7 @@ resources:
 
 podSecurityContext:
   runAsNonRoot: true
-  # Set to null if the cluster assigns the UID, as OpenShift does.
+  # The ID 1000 is omitted with global.assignedUIDs.
   runAsUser: 1000
   seccompProfile:
     type: RuntimeDefault

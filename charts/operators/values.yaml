@@ -6,6 +6,20 @@ global:
   priorityClassName: ""
   # Labels for every object and pod. They never change a selector.
   commonLabels: {}
+  # Whether the cluster assigns the pods' user and group IDs: true, false, or auto to detect OpenShift.
+  assignedUIDs: auto
+  # An HTTP proxy for connections that leave the cluster.
+  egressProxy:
+    # Such as http://proxy.example.com:3128.
+    url: ""
+    # For a URL with a password: a Secret that has it under the key url.
+    secretName: ""
+    # Domains, IP addresses and CIDRs to reach directly, besides the API server, .svc and .cluster.local.
+    noProxy: []
+  # A ConfigMap with PEM certificates to trust in addition to the public CAs. Pods read it when they start.
+  trustedCA:
+    configMapName: ""
+    key: ca-bundle.crt
 
 # Additional manifests, as objects or strings. They are not evaluated as templates.
 extraObjects: []

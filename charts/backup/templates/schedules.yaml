@@ -6,6 +6,6 @@
 {{- $defaults = dict "locationRef" (dict "name" $name) }}
 {{- end }}
 {{- range $name, $spec := .Values.schedules }}
-{{- $objects = append $objects (dict "apiVersion" "davit.io/v1" "kind" "Backup" "name" $name "spec" (mergeOverwrite (deepCopy $defaults) $spec)) }}
+{{- $objects = append $objects (dict "apiVersion" "davit.io/v1" "kind" "Backup" "name" $name "spec" (mergeOverwrite (deepCopy $defaults) $spec) "inactive" (dict "suspend" true)) }}
 {{- end }}
 {{- include "davit.customResources" (list . $objects) }}

@@ -27,4 +27,8 @@ spec:
   - ports:
     - port: https
     from: {{- toYaml .Values.networkPolicy.from | nindent 4 }}
+  {{- if .Values.networkPolicy.egress }}
+  policyTypes: [Ingress, Egress]
+  egress: {{- include "davit.egressRules" . | nindent 2 }}
+  {{- end }}
 {{- end }}

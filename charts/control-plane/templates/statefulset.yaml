@@ -31,7 +31,7 @@ spec:
       {{- with .Values.priorityClassName | default .Values.global.priorityClassName }}
       priorityClassName: {{ . | quote }}
       {{- end }}
-      securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}
+      securityContext: {{- include "davit.podSecurityContext" . | nindent 8 }}
       containers:
       - name: davit
         image: "{{ with .Values.global.imageRegistry }}{{ . }}/{{ end }}{{ .Values.image.repository }}{{ with $tag }}:{{ . }}{{ end }}{{ with .Values.image.digest }}@{{ . }}{{ end }}"
@@ -51,6 +51,7 @@ spec:
         env:
         - name: DAVIT_JAVA_OPTIONS
           value: {{ .Values.javaOptions | quote }}
+        {{- with include "davit.egressEnv" . }}{{ nindent 8 . }}{{ end }}
         {{- with .Values.env }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -77,12 +78,14 @@ spec:
           mountPath: /var/lib/davit
         - name: tmp
           mountPath: /tmp
+        {{- with include "davit.trustedCAMount" . }}{{ nindent 8 . }}{{ end }}
         {{- with .Values.volumeMounts }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
       volumes:
       - name: tmp
         emptyDir: {}
+      {{- with include "davit.trustedCAVolume" . }}{{ nindent 6 . }}{{ end }}
       {{- if not .Values.persistence.enabled }}
       - name: data
         emptyDir: {}

@@ -85,6 +85,7 @@ spec:
         - name: SPRING_APPLICATION_JSON
           value: {{ toJson . | quote }}
         {{- end }}
+        {{- with include "davit.egressEnv" . }}{{ nindent 8 . }}{{ end }}
         {{- with .Values.env }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -123,6 +124,7 @@ spec:
         volumeMounts:
         - name: tmp
           mountPath: /tmp
+        {{- with include "davit.trustedCAMount" . }}{{ nindent 8 . }}{{ end }}
         {{- with .Values.webhooks }}
         {{- if and .enabled .certManager.enabled }}
         - name: webhook
@@ -136,6 +138,7 @@ spec:
       volumes:
       - name: tmp
         emptyDir: {}
+      {{- with include "davit.trustedCAVolume" . }}{{ nindent 6 . }}{{ end }}
       {{- with .Values.webhooks }}
       {{- if and .enabled .certManager.enabled }}
       - name: webhook

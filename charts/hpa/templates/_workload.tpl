@@ -31,7 +31,7 @@ helm upgrade --reuse-values omits the defaults of values that the installed char
 {{- range concat ((.Values.global).imagePullSecrets | default list) (.Values.imagePullSecrets | default list) }}
 {{- $secrets = append $secrets (ternary (dict "name" .) . (kindIs "string" .)) }}
 {{- end -}}
-securityContext: {{- toYaml .Values.podSecurityContext | nindent 2 }}
+securityContext: {{- include "davit.podSecurityContext" . | nindent 2 }}
 {{- with $secrets }}
 imagePullSecrets: {{- uniq . | toYaml | nindent 0 }}
 {{- end }}

@@ -51,6 +51,8 @@ imageVerification:
 crds:
   # Install and upgrade the CRDs that policies.resources and scan.policyReports need. They are kept when the release is uninstalled.
   install: true
+  # Names of CRDs to omit, because something else installs them.
+  exclude: []
 
 # What happens to a write while the webhook is unreachable: Ignore admits it; Fail rejects it until the watchdog unregisters the webhook.
 failurePolicy: Ignore
@@ -107,6 +109,20 @@ global:
   priorityClassName: ""
   # Merged with commonLabels.
   commonLabels: {}
+  # Whether the cluster assigns the pods' user and group IDs: true, false, or auto to detect OpenShift.
+  assignedUIDs: auto
+  # An HTTP proxy for connections that leave the cluster.
+  egressProxy:
+    # Such as http://proxy.example.com:3128.
+    url: ""
+    # For a URL with a password: a Secret that has it under the key url.
+    secretName: ""
+    # Domains, IP addresses and CIDRs to reach directly, besides the API server, .svc and .cluster.local.
+    noProxy: []
+  # A ConfigMap with PEM certificates to trust in addition to the public CAs. Pods read it when they start.
+  trustedCA:
+    configMapName: ""
+    key: ca-bundle.crt
 
 image:
   repository: davit-admission-webhooks
@@ -163,6 +179,17 @@ dashboards:
   labels:
     grafana_dashboard: "1"
 
+networkPolicy:
+  enabled: false
+  # The peers that may reach managementPort. Defaults to the pods of the release's namespace.
+  metricsFrom: []
+  # The peers that may reach the webhooks, if there are any. Defaults to all, because the API server's source address differs among clusters.
+  webhooksFrom: []
+  # Additional ingress rules.
+  ingress: []
+  # If not empty, the pods can reach only DNS and what these rules allow. They must include the API server.
+  egress: []
+
 resources:
   requests:
     cpu: 200m
@@ -172,7 +199,7 @@ resources:
 
 podSecurityContext:
   runAsNonRoot: true
-  # Set to null if the cluster assigns the UID, as OpenShift does.
+  # The ID 1000 is omitted with global.assignedUIDs.
   runAsUser: 1000
   seccompProfile:
     type: RuntimeDefault

@@ -4,6 +4,9 @@ metadata:
   name: clusterpolicyreports.wgpolicyk8s.io
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
 spec:
   group: wgpolicyk8s.io
   scope: Cluster

@@ -3,6 +3,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: 'Prune=false,Delete=false,ServerSideApply=true'
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: backuplocations.davit.io
 spec:
   group: davit.io
@@ -225,6 +227,8 @@ spec:
             - message: a Git location cannot be read-only, because nothing is restored from it
               rule: '!has(self.git) || !has(self.readOnly) || !self.readOnly'
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               conditions:

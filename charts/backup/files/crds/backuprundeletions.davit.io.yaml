@@ -3,6 +3,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: 'Prune=false,Delete=false,ServerSideApply=true'
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: backuprundeletions.davit.io
 spec:
   group: davit.io
@@ -71,6 +73,8 @@ spec:
             - message: locationRef.name is required
               rule: '!has(self.locationRef) || has(self.locationRef.name)'
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               completionTime:

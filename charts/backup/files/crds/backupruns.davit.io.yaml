@@ -3,6 +3,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: 'Prune=false,Delete=false,ServerSideApply=true'
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: backupruns.davit.io
 spec:
   group: davit.io
@@ -69,6 +71,8 @@ spec:
             - message: backupRef.name is required
               rule: 'has(self.backupRef.name)'
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               bytes:

@@ -3,6 +3,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: 'Prune=false,Delete=false,ServerSideApply=true'
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: etcdmaintenances.davit.io
 spec:
   group: davit.io
@@ -66,6 +68,8 @@ spec:
             - etcd
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               conditions:

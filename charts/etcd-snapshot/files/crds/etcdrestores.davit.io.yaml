@@ -3,6 +3,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: 'Prune=false,Delete=false,ServerSideApply=true'
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: etcdrestores.davit.io
 spec:
   group: davit.io
@@ -125,6 +127,8 @@ spec:
             - message: set toRevision or toTime, not both
               rule: '!has(self.toRevision) || !has(self.toTime)'
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               completionTime:

@@ -3,6 +3,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: 'Prune=false,Delete=false,ServerSideApply=true'
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: etcdsnapshots.davit.io
 spec:
   group: davit.io
@@ -75,6 +77,8 @@ spec:
                 type: string
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               bytes:

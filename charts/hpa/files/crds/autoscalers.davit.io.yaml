@@ -3,6 +3,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: 'Prune=false,Delete=false,ServerSideApply=true'
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: autoscalers.davit.io
 spec:
   group: davit.io
@@ -662,6 +664,8 @@ spec:
             - message: specify metrics, triggers or schedules
               rule: 'has(self.metrics) || has(self.triggers) || has(self.schedules)'
           status:
+            default:
+              observedGeneration: -1
             description: The observed state, written by the operator.
             properties:
               conditions:

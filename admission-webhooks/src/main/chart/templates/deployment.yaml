@@ -81,6 +81,7 @@ spec:
         {{- include "davit.exposure" (list . (empty (include "davit.servesMetrics" .) | ternary "health" "health,prometheus")) | nindent 8 }}
         - name: SPRING_APPLICATION_JSON
           value: {{ dict "davit" (dict "admission" $admission "webhook" $webhook) | toJson | quote }}
+        {{- with include "davit.egressEnv" . }}{{ nindent 8 . }}{{ end }}
         {{- with .Values.env }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -109,6 +110,7 @@ spec:
         volumeMounts:
         - name: tmp
           mountPath: /tmp
+        {{- with include "davit.trustedCAMount" . }}{{ nindent 8 . }}{{ end }}
         - name: policies
           mountPath: /etc/davit/policies
           readOnly: true
@@ -120,6 +122,7 @@ spec:
       volumes:
       - name: tmp
         emptyDir: {}
+      {{- with include "davit.trustedCAVolume" . }}{{ nindent 6 . }}{{ end }}
       - name: policies
         configMap:
           name: {{ $name }}-policies

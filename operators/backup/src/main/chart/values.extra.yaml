@@ -25,6 +25,8 @@ dataMover:
   restic: true
   # The port of the operator's pod that restic connects to.
   port: 8445
+  # Existing namespaces that deny egress by default. Each gets a NetworkPolicy that lets data movers reach that port.
+  networkPolicyNamespaces: []
   # How many volumes one run copies at a time.
   parallelism: 3
   resources:

@@ -4,6 +4,8 @@ metadata:
   name: validatingpolicies.davit.io
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   group: davit.io
   scope: Cluster
@@ -124,6 +126,7 @@ spec:
           status:
             description: Written by the admission webhook service.
             type: object
+            default: {observedGeneration: -1}
             properties:
               observedGeneration: {type: integer, format: int64, description: The generation that the status describes.}
               conditions:

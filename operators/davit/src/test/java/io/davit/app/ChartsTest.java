@@ -157,6 +157,54 @@ class ChartsTest {
                         "strict-davit-hpa-aggregate-to-edit [autoscalers]");
     }
 
+    @Test
+    void needNoSymbolicLinksAndCarryTheLicense() throws Exception {
+        try (Stream<Path> files = Files.walk(Path.of("../../charts"))) {
+            assertThat(files).noneMatch(Files::isSymbolicLink);
+        }
+        for (String chart : List.of(OPERATORS, CONTROL_PLANE)) {
+            assertThat(Path.of(chart, "LICENSE")).hasSameTextualContentAs(Path.of("../../LICENSE"));
+            assertThat(Path.of("../../NOTICE")).content().startsWith(Files.readString(Path.of(chart, "NOTICE")));
+        }
+    }
+
+    @Test
+    void theControlPlaneHasTheGeneratedPlatformTemplates() throws Exception {
+        assertThat(Path.of(CONTROL_PLANE, "templates/_platform.tpl"))
+                .hasSameTextualContentAs(Path.of("../../charts/backup/templates/_platform.tpl"));
+    }
+
+    @Test
+    void argoCdAndFluxKeepWhatHelmKeeps() throws Exception {
+        assertThat(manifests(helm(
+                        "template davit " + OPERATORS + SCHEDULES + ",admission-webhooks.scan.policyReports=true")))
+                .filteredOn(object -> object.getKind().equals("CustomResourceDefinition")
+                        || object.getMetadata().getAnnotations().containsKey("helm.sh/resource-policy"))
+                .isNotEmpty()
+                .allSatisfy(object -> assertThat(object.getMetadata().getAnnotations())
+                        .containsEntry("kustomize.toolkit.fluxcd.io/prune", "disabled")
+                        .hasEntrySatisfying(
+                                "argocd.argoproj.io/sync-options",
+                                options -> assertThat(options).contains("Prune=false,Delete=false")));
+    }
+
+    @Test
+    void crdsOfOthersAreOmittedWithoutLookup() throws Exception {
+        String reports = "template davit ../../charts/admission-webhooks --set scan.policyReports=true";
+        String etcd = "template davit ../../charts/etcd-snapshot --set crds.exclude=";
+
+        assertThat(helm(reports + " --api-versions wgpolicyk8s.io/v1alpha2/PolicyReport"))
+                .contains("name: clusterpolicyreports.")
+                .doesNotContain("name: policyreports.");
+        assertThat(helm(reports + ",crds.exclude={clusterpolicyreports.wgpolicyk8s.io}"))
+                .contains("name: policyreports.")
+                .doesNotContain("name: clusterpolicyreports.");
+        assertThat(helm(etcd + "{backuplocations.davit.io}"))
+                .contains("name: etcdsnapshots.")
+                .doesNotContain("name: backuplocations.");
+        assertThatThrownBy(() -> helm(etcd + "{backuplocations}")).hasMessageContaining("has no CRD backuplocations");
+    }
+
     /** Argo CD would delete and recreate a hook with each sync. */
     @Test
     void renderedSchedulesAreNotHooks() throws Exception {

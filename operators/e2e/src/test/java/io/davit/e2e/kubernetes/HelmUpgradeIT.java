@@ -14,11 +14,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code helm upgrade} from the first released charts, on a real control plane. */
+/** {@code helm upgrade} from released charts and from Helm 3, on a real control plane. */
 @Tag("e2e")
 class HelmUpgradeIT {
 
     private static final String RELEASE = "1271ef77";
+
+    private static final String RELEASE_WITH_SCHEDULES = "01e15336";
+    private static final String NIGHTLY = " --set backupLocation.spec.directory.path=objects"
+            + ",schedules.nightly.schedule=@daily,schedules.nightly.source=default,schedules.nightly.retention=";
+    private static final String UPGRADE = "helm upgrade davit charts/backup" + NIGHTLY;
 
     private final Terminal terminal = Checkout.terminal();
 
@@ -42,7 +47,9 @@ class HelmUpgradeIT {
         terminal.run("kubectl wait crd --all --for condition=Established");
         terminal.run("echo %s | kubectl apply -f -"
                 .formatted(quote(Guide.page("backup.md").yaml("kind: Backup\n"))));
-        String uids = "kubectl get backups,crds,deployments --all-namespaces -o jsonpath='{.items[*].metadata.uid}'";
+        terminal.run("kubectl create secret generic davit-backup-key --namespace operators --from-literal password=a");
+        String uids =
+                "kubectl get backups,crds,deployments,secrets --all-namespaces -o jsonpath='{.items[*].metadata.uid}'";
         String[] before = terminal.run(uids).split(" ");
 
         upgrade("operators");
@@ -60,6 +67,49 @@ class HelmUpgradeIT {
         for (String chart : charts) {
             upgrade(chart);
         }
+    }
+
+    @Test
+    void helm4ChangesTheSchedulesThatHelm3Installed() throws Exception {
+        terminal.run("rm -r %2$s/charts; git archive %1$s charts | tar -x -C %2$s"
+                .formatted(RELEASE_WITH_SCHEDULES, quote(temp)));
+        terminal.run("helm-3 install davit " + quote(temp.resolve("charts/backup")) + NIGHTLY
+                + "7,schedules.nightly.timeZone=UTC");
+        terminal.run("kubectl patch backup nightly --type merge --patch 'spec: {suspend: true}'");
+        String installed = backups("{.metadata.uid}");
+
+        assertThat(terminal.run("! " + UPGRADE + "7,backupLocation.spec.directory.path=other"))
+                .contains("Helm cannot change BackupLocation default");
+        assertThat(terminal.run("! " + UPGRADE + "-1")).contains("spec.retention");
+        assertThat(backups("{.metadata.uid}")).isEqualTo(installed);
+
+        terminal.run(UPGRADE + 9);
+        assertThat(backups("{.spec.retention} {.spec.suspend}{.spec.timeZone}")).isEqualTo("9 true");
+
+        // No pod runs, so this adoption fails.
+        terminal.run("! " + UPGRADE + "9 --wait --timeout 2s");
+        terminal.run(UPGRADE.replace("helm ", "helm-3 ") + 10);
+        assertThat(backups("{.spec.retention} {.spec.suspend}")).isEqualTo("10 true");
+
+        String adopted = backups("{.metadata.uid}");
+        terminal.run(UPGRADE + 10);
+        terminal.run(UPGRADE + 7);
+        assertThat(backups("{.metadata.uid} {.spec.retention}")).isEqualTo(adopted + " 7");
+    }
+
+    @Test
+    void helm4ChangesItsOwnScheduleInPlaceAndWaitsForTheOperator() throws Exception {
+        terminal.run("helm install davit charts/backup" + NIGHTLY + "7,replicas=0");
+        String installed = backups("{.metadata.uid}");
+
+        assertThat(terminal.run("! " + UPGRADE + "9,replicas=0 --wait --timeout 10s"))
+                .contains("nightly", "InProgress");
+
+        assertThat(backups("{.metadata.uid} {.spec.retention}")).isEqualTo(installed + " 9");
+    }
+
+    private String backups(String fields) throws IOException, InterruptedException {
+        return terminal.run("kubectl get backups -o jsonpath='{range .items[*]}%s{end}'".formatted(fields));
     }
 
     private void install(String chart) throws IOException, InterruptedException {

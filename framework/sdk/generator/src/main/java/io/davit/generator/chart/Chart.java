@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Generates the files of a Helm chart.
@@ -24,9 +26,12 @@ import java.util.TreeMap;
  */
 public final class Chart {
 
+    private static final String SYNC_OPTIONS = "argocd.argoproj.io/sync-options";
+
     private static final List<String> TEMPLATES = List.of(
             "templates/NOTES.txt",
             "templates/_helpers.tpl",
+            "templates/_platform.tpl",
             "templates/_resources.tpl",
             "templates/_workload.tpl",
             "templates/aggregated-roles.yaml",
@@ -35,6 +40,7 @@ public final class Chart {
             "templates/dashboards.yaml",
             "templates/deployment.yaml",
             "templates/extra-objects.yaml",
+            "templates/networkpolicy.yaml",
             "templates/rbac.yaml",
             "templates/serviceaccount.yaml",
             "templates/servicemonitor.yaml",
@@ -97,15 +103,27 @@ public final class Chart {
     }
 
     /**
-     * Annotates the CRD so that Helm keeps it on uninstall and when an upgrade drops it. Deleting a CRD deletes its
-     * custom resources.
+     * Annotates the CRD so that Helm, Argo CD and Flux keep it on uninstall and when an upgrade drops it. Deleting a CRD
+     * deletes its custom resources.
      */
     private static CustomResourceDefinition kept(CustomResourceDefinition definition) {
         return new CustomResourceDefinitionBuilder(definition)
                 .editMetadata()
                 .addToAnnotations("helm.sh/resource-policy", "keep")
+                .addToAnnotations(SYNC_OPTIONS, syncOptions(definition))
+                .addToAnnotations("kustomize.toolkit.fluxcd.io/prune", "disabled")
                 .endMetadata()
                 .build();
+    }
+
+    /** Adds the options that the author has not set. Client-side apply fails for a CRD of more than 256 KiB. */
+    private static String syncOptions(CustomResourceDefinition definition) {
+        String own = definition.getMetadata().getAnnotations().getOrDefault(SYNC_OPTIONS, "");
+        Stream<String> added = Stream.of("Prune=false", "Delete=false", "ServerSideApply=true")
+                .filter(option -> !own.contains(option.substring(0, option.indexOf('=') + 1)));
+        return Stream.concat(Stream.of(own), added)
+                .filter(option -> !option.isEmpty())
+                .collect(Collectors.joining(","));
     }
 
     static String resource(String path) {

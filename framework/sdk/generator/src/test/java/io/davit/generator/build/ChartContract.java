@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,12 +31,24 @@ public abstract class ChartContract {
 
     @Test
     void isMadeFromTheseClasses(@TempDir Path folder) throws IOException {
-        if (System.getProperty("davit.chart.update") != null) {
-            make(chart);
-        }
         make(folder);
+        Map<String, String> generated = new TextFileDirectory(folder).read();
+        // A copy, because Flux and Git for Windows drop symbolic links.
+        assertContains(chart.resolveSibling("operators/charts/davit-" + chart.getFileName()), generated);
 
-        assertThat(texts(chart)).isEqualTo(texts(folder));
+        for (String file : List.of("LICENSE", "NOTICE")) {
+            generated.put(
+                    file, Files.readString(chart.resolveSibling("operators").resolve(file)));
+        }
+        assertContains(chart, generated);
+    }
+
+    private static void assertContains(Path path, Map<String, String> files) {
+        TextFileDirectory directory = new TextFileDirectory(path);
+        if (System.getProperty("davit.chart.update") != null) {
+            directory.write(files, (name, text) -> true);
+        }
+        assertThat(directory.read()).as("%s", path).isEqualTo(files);
     }
 
     private void make(Path folder) {
@@ -59,15 +70,5 @@ public abstract class ChartContract {
                 "chart",
                 folder.toString());
         assertThat(Generation.run(settings, warning -> {})).isEmpty();
-    }
-
-    private static Map<String, String> texts(Path folder) throws IOException {
-        Map<String, String> texts = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                texts.put(folder.relativize(file).toString(), Files.readString(file));
-            }
-        }
-        return texts;
     }
 }

@@ -63,9 +63,52 @@ class HelmValuesTest {
                         "{\"a\":\"b\"}");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                                   | example.com/v1           | 1000
+            {}                                   | security.openshift.io/v1 | none
+            global: {assignedUIDs: true}         | example.com/v1           | none
+            global: {assignedUIDs: false}        | security.openshift.io/v1 | 1000
+            podSecurityContext: {runAsUser: 200} | security.openshift.io/v1 | 200
+            """)
+    void leavesTheDefaultUserToOpenShift(String values, String api, String user) throws Exception {
+        JsonNode deployment = Helm.ofKind("Deployment", helm.template(chart, values, "--api-versions", api))
+                .getFirst();
+
+        assertThat(deployment.at(POD + "/securityContext/runAsUser").asText("none"))
+                .isEqualTo(user);
+    }
+
+    @Test
+    void envReplacesAProxyVariable() throws Exception {
+        JsonNode env = one("Deployment", """
+                global: {egressProxy: {url: "http://proxy:3128", noProxy: [10.0.0.0/8]}}
+                env: [{name: HTTP_PROXY, value: ""}]
+                """).at(POD + "/containers/0/env");
+
+        assertThat(env.findValuesAsText("name")).contains("HTTPS_PROXY").doesNotHaveDuplicates();
+        assertThat(env.findValuesAsText("value"))
+                .containsOnlyOnce("http://proxy:3128")
+                .anyMatch(value -> value.startsWith("$(KUBERNETES_SERVICE_HOST),") && value.endsWith(",10.0.0.0/8"));
+    }
+
+    @Test
+    void restrictedEgressIncludesDns() throws Exception {
+        assertThat(one("NetworkPolicy", "networkPolicy: {enabled: true}").at("/spec/egress"))
+                .hasToString("[{}]");
+        assertThat(one("NetworkPolicy", "networkPolicy: {enabled: true, egress: [{ports: [{port: 6443}]}]}")
+                        .at("/spec/egress")
+                        .findValuesAsText("port"))
+                .containsOnly("53", "5353", "6443");
+    }
+
     /** Plain manifests and OLM bundles are rendered without Helm. */
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{webhooks: {certManager: {enabled: true}}, leaderElection: false}", """
+            global: {assignedUIDs: true, egressProxy: {secretName: proxy, noProxy: [a]}, trustedCA: {configMapName: ca}}
+            networkPolicy: {enabled: true, egress: [{ports: [{port: 6443}]}]}
+            crds: {exclude: [webpages.example.com]}
+            """, """
             global: {imageRegistry: mirror, imagePullSecrets: [a, {name: b}], commonLabels: {cost: "007"}}
             watchNamespaces: [red, blue]
             configuration: {z: 1, a: {b: [true, text]}}

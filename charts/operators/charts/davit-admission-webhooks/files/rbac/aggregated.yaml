@@ -1,0 +1,4 @@
+# Which built-in roles get access to which CRDs.
+view: []
+edit: []
+admin: []

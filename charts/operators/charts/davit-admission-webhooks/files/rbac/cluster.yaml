@@ -1,0 +1,4 @@
+# WatchedObjects, @RbacRule
+- apiGroups: ['']
+  resources: [namespaces]
+  verbs: [get, list, watch]

@@ -1,0 +1,4 @@
+# ViolationRecorder, @RbacRule
+- apiGroups: ['']
+  resources: [events]
+  verbs: [create, patch]

@@ -1,0 +1,164 @@
+{{- if and (gt (int .Values.replicas) 1) (not .Values.leaderElection) }}
+{{- fail "multiple replicas require leaderElection: true, otherwise all of them reconcile concurrently" }}
+{{- end }}
+{{- if and .Values.sharding (not .Values.leaderElection) }}
+{{- fail "sharding requires leaderElection: true, because the replicas coordinate through its Lease" }}
+{{- end }}
+{{- $strategy := .Values.strategy | default dict }}
+{{- if not .Values.leaderElection }}
+{{- if and $strategy (ne ($strategy.type | default "") "Recreate") }}
+{{- fail "a rolling update needs leaderElection: true, otherwise the old and the new pod reconcile concurrently" }}
+{{- end }}
+{{- $strategy = dict "type" "Recreate" }}
+{{- else if ne ($strategy.type | default "") "Recreate" }}
+{{- /* Kubernetes' defaults, spelled out: server-side apply can change to Recreate only if it owns them. */}}
+{{- $strategy = dict "type" "RollingUpdate" "rollingUpdate" (mergeOverwrite (dict "maxSurge" "25%" "maxUnavailable" "25%") ($strategy.rollingUpdate | default dict)) }}
+{{- end }}
+{{- $webhooks := .Values.webhooks | default dict }}
+{{- $converts := and $webhooks.enabled (.Files.Get "files/webhooks/converted.yaml" | fromYamlArray) }}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ include "davit.name" . }}
+  namespace: {{ toYaml .Release.Namespace }}
+  labels: {{- include "davit.labels" . | nindent 4 }}
+spec:
+  replicas: {{ .Values.replicas }}
+  strategy: {{- toYaml $strategy | nindent 4 }}
+  selector:
+    matchLabels: {{- include "davit.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- include "davit.labelsWith" (list . .Values.podLabels) | nindent 8 }}
+      {{- with include "davit.podAnnotations" . | fromYaml }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+    spec:
+      serviceAccountName: {{ include "davit.serviceAccount" . }}
+      {{- include "davit.pod" . | nindent 6 }}
+      containers:
+      - name: operator
+        {{- include "davit.container" . | nindent 8 }}
+        env:
+        - name: JAVA_TOOL_OPTIONS
+          {{- /* helm upgrade --reuse-values keeps the former default, with which the JVM exceeds the default limit. */}}
+          {{- $former := and (eq (toString .Values.javaOptions) "-XX:MaxRAMPercentage=70") (eq (toString ((.Values.resources).limits).memory) "512Mi") }}
+          value: {{ ternary "-XX:MaxRAMPercentage=50" .Values.javaOptions $former | quote }}
+        - name: DAVIT_OPERATOR_NAMESPACES
+          value: {{ join "," .Values.watchNamespaces | quote }}
+        - name: DAVIT_OPERATOR_LEADERELECTION_ENABLED
+          value: {{ .Values.leaderElection | quote }}
+        - name: DAVIT_OPERATOR_LEADERELECTION_LEASENAME
+          value: {{ include "davit.name" . }}
+        {{- if .Values.sharding }}
+        - name: DAVIT_OPERATOR_SHARDING_ENABLED
+          value: "true"
+        {{- end }}
+        - name: MANAGEMENT_SERVER_PORT
+          value: {{ .Values.managementPort | quote }}
+        - name: MANAGEMENT_ENDPOINT_HEALTH_PROBES_ENABLED
+          value: "true"
+        {{- if include "davit.servesMetrics" . }}
+        {{- include "davit.exposure" (list . (.Values.serviceMonitor.enabled | ternary "health,operators,prometheus" "health,prometheus")) | nindent 8 }}
+        {{- end }}
+        {{- with .Values.webhooks }}
+        - name: DAVIT_WEBHOOK_ENABLED
+          value: {{ .enabled | quote }}
+        - name: DAVIT_WEBHOOK_NAME
+          value: {{ include "davit.clusterName" $ }}
+        - name: DAVIT_WEBHOOK_SERVICE
+          value: {{ include "davit.name" $ }}-webhook
+        - name: DAVIT_WEBHOOK_PORT
+          value: {{ .port | quote }}
+        - name: DAVIT_WEBHOOK_CONVERSIONS
+          value: {{ $.Values.crds.install | quote }}
+        {{- if and .enabled .certManager.enabled }}
+        - name: DAVIT_WEBHOOK_CERTIFICATES
+          value: /etc/davit/webhook
+        {{- end }}
+        {{- end }}
+        {{- /* Environment variables that the chart's custom templates compute from their own values. */}}
+        {{- if .Files.Get "files/env.tpl" }}
+        {{- tpl (.Files.Get "files/env.tpl") . | trim | nindent 8 }}
+        {{- end }}
+        {{- with .Values.configuration }}
+        - name: SPRING_APPLICATION_JSON
+          value: {{ toJson . | quote }}
+        {{- end }}
+        {{- with include "davit.egressEnv" . }}{{ nindent 8 . }}{{ end }}
+        {{- with .Values.env }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+        ports:
+        - name: management
+          containerPort: {{ .Values.managementPort }}
+        {{- with .Values.webhooks }}
+        - name: webhook
+          containerPort: {{ .port }}
+        {{- end }}
+        {{- if .Values.probes }}
+        startupProbe:
+          httpGet:
+            path: /actuator/health/liveness
+            port: management
+          periodSeconds: 2
+          failureThreshold: 90
+        livenessProbe:
+          httpGet:
+            path: /actuator/health/liveness
+            port: management
+          timeoutSeconds: 3
+        readinessProbe:
+          {{- if $converts }}
+          # Conversion requests are routed only to ready pods, and the operator may need conversion to read its own resources.
+          tcpSocket:
+            port: webhook
+          {{- else }}
+          httpGet:
+            path: /actuator/health/readiness
+            port: management
+          {{- end }}
+          timeoutSeconds: 3
+        {{- end }}
+        resources: {{- toYaml .Values.resources | nindent 10 }}
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        {{- with include "davit.trustedCAMount" . }}{{ nindent 8 . }}{{ end }}
+        {{- with .Values.webhooks }}
+        {{- if and .enabled .certManager.enabled }}
+        - name: webhook
+          mountPath: /etc/davit/webhook
+          readOnly: true
+        {{- end }}
+        {{- end }}
+        {{- with .Values.volumeMounts }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      volumes:
+      - name: tmp
+        emptyDir: {}
+      {{- with include "davit.trustedCAVolume" . }}{{ nindent 6 . }}{{ end }}
+      {{- with .Values.webhooks }}
+      {{- if and .enabled .certManager.enabled }}
+      - name: webhook
+        secret:
+          secretName: {{ include "davit.clusterName" $ }}-webhook-tls
+      {{- end }}
+      {{- end }}
+      {{- with .Values.volumes }}
+      {{- toYaml . | nindent 6 }}
+      {{- end }}
+      {{- with .Values.topologySpreadConstraints }}
+      topologySpreadConstraints: {{- include "davit.topologySpreadConstraints" (list $ .) | nindent 6 }}
+      {{- end }}
+      {{- with .Values.tolerations }}
+      tolerations: {{- toYaml . | nindent 6 }}
+      {{- end }}
+      {{- with .Values.affinity }}
+      affinity: {{- toYaml . | nindent 8 }}
+      {{- end }}
+{{- if (.Values.podDisruptionBudget).enabled }}
+---
+{{ include "davit.podDisruptionBudget" . }}
+{{- end }}

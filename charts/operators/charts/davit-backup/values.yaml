@@ -1,0 +1,190 @@
+# Shared with a parent chart and its other subcharts.
+global:
+  # Registry prefix for image.repository, such as registry.example.com/team.
+  imageRegistry: ""
+  # Added to imagePullSecrets. Names, or objects with a name.
+  imagePullSecrets: []
+  # Used if priorityClassName is empty.
+  priorityClassName: ""
+  # Merged with commonLabels.
+  commonLabels: {}
+  # Whether the cluster assigns the pods' user and group IDs: true, false, or auto to detect OpenShift.
+  assignedUIDs: auto
+  # An HTTP proxy for connections that leave the cluster.
+  egressProxy:
+    # Such as http://proxy.example.com:3128.
+    url: ""
+    # For a URL with a password: a Secret that has it under the key url.
+    secretName: ""
+    # Domains, IP addresses and CIDRs to reach directly, besides the API server, .svc and .cluster.local.
+    noProxy: []
+  # A ConfigMap with PEM certificates to trust in addition to the public CAs. Pods read it when they start.
+  trustedCA:
+    configMapName: ""
+    key: ca-bundle.crt
+
+image:
+  repository: davit-backup
+  # Defaults to the chart's appVersion.
+  tag: ""
+  # Image digest (sha256:…). Takes precedence over the tag.
+  digest: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+replicas: 1
+# Elect one active replica; the others stand by. Required for more than one replica.
+leaderElection: true
+# Divide the resources among the replicas instead of keeping all but one on standby. Requires leaderElection.
+sharding: false
+# The Deployment's update strategy. Defaults to RollingUpdate, or Recreate without leaderElection.
+strategy: {}
+podDisruptionBudget:
+  enabled: false
+  # Set one of these. The default is maxUnavailable: 1.
+  # minAvailable: 1
+  # maxUnavailable: 1
+
+# Namespaces to watch. Empty means all namespaces, which requires cluster-wide permissions.
+watchNamespaces: []
+
+# Spring Boot configuration properties, as in application.yaml.
+configuration: {}
+# Additional environment variables. Entries may use valueFrom.
+env: []
+javaOptions: -XX:MaxRAMPercentage=50
+
+crds:
+  # Install the CRDs. If several releases share a cluster, enable this in only one of them.
+  install: true
+  # Names of CRDs to omit, because something else installs them.
+  exclude: []
+
+rbac:
+  create: true
+  # Adds the CRDs in files/rbac/aggregated.yaml to the built-in roles view, edit and admin.
+  aggregate: true
+
+serviceAccount:
+  create: true
+  # Defaults to a name derived from the release name.
+  name: ""
+  annotations: {}
+
+# Enable the Spring Boot Actuator health probes. Requires a web server in the application.
+probes: true
+managementPort: 8081
+
+# Serves /actuator/prometheus on managementPort, with a Service and prometheus.io annotations. Needs io.micrometer:micrometer-registry-prometheus.
+metrics:
+  enabled: true
+
+# Create a ServiceMonitor for the Prometheus Operator instead of the annotations.
+serviceMonitor:
+  enabled: false
+  interval: 30s
+  labels: {}
+
+# Create a PrometheusRule with the alerts in the chart's files/alerts. Requires the Prometheus Operator.
+alerts:
+  enabled: false
+  labels: {}
+
+# Create a ConfigMap for each dashboard in the chart's files/dashboards, for Grafana's sidecar to load.
+dashboards:
+  enabled: false
+  labels:
+    grafana_dashboard: "1"
+
+networkPolicy:
+  enabled: false
+  # The peers that may reach managementPort. Defaults to the pods of the release's namespace.
+  metricsFrom: []
+  # The peers that may reach the webhooks, if there are any. Defaults to all, because the API server's source address differs among clusters.
+  webhooksFrom: []
+  # Additional ingress rules.
+  ingress: []
+  # If not empty, the pods can reach only DNS and what these rules allow. They must include the API server.
+  egress: []
+
+resources:
+  requests:
+    cpu: 50m
+    memory: 256Mi
+  limits:
+    memory: 512Mi
+
+podSecurityContext:
+  runAsNonRoot: true
+  # The ID 1000 is omitted with global.assignedUIDs.
+  runAsUser: 1000
+  seccompProfile:
+    type: RuntimeDefault
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities:
+    drop: [ALL]
+
+podLabels: {}
+podAnnotations: {}
+volumes: []
+volumeMounts: []
+nodeSelector:
+  kubernetes.io/os: linux
+tolerations: []
+affinity: {}
+# A constraint without a labelSelector selects the operator's pods.
+topologySpreadConstraints: []
+priorityClassName: ""
+
+# Labels for every object and pod of the release. They never change a selector.
+commonLabels: {}
+# Additional manifests, as objects or strings. They are not evaluated as templates.
+extraObjects: []
+
+# A BackupLocation in the release's namespace, created if spec is not empty. Helm never deletes it.
+backupLocation:
+  name: default
+  # Such as {s3: {bucket: backups, secretRef: {name: s3-login}}}; see kubectl explain backuplocation.spec.
+  spec: {}
+
+# The spec of each Backup by its name, in the release's namespace. locationRef defaults to backupLocation.
+# Helm never deletes one: set suspend to true, or remove it here and delete it with kubectl.
+# schedules:
+#   nightly:
+#     schedule: "0 3 * * *"
+#     sources: [{cluster: true}]
+#     retention: 7
+schedules: {}
+
+# The pods that read and write the files of volumes. They run in the PVC's namespace, and use the image pull secrets of the same names there.
+dataMover:
+  image:
+    # Follows global.imageRegistry. By default image.repository with the suffix -data-mover.
+    repository: ""
+    # By default the operator's tag.
+    tag: ""
+    digest: ""
+  # Whether the pods use restic, which transfers only changes. Otherwise they send all files through the API server, one volume at a time.
+  restic: true
+  # The port of the operator's pod that restic connects to.
+  port: 8445
+  # Existing namespaces that deny egress by default. Each gets a NetworkPolicy that lets data movers reach that port.
+  networkPolicyNamespaces: []
+  # How many volumes one run copies at a time.
+  parallelism: 3
+  resources:
+    requests:
+      cpu: 10m
+      memory: 32Mi
+    limits:
+      cpu: 500m
+      memory: 256Mi
+  podLabels: {}
+  podAnnotations: {}
+  # Not applied to a pod that must run on the node where its volume is mounted.
+  nodeSelector: {}
+  nodeAffinity: {}
+  tolerations: []
+  priorityClassName: ""

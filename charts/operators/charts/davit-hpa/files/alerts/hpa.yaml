@@ -1,0 +1,88 @@
+- name: davit-hpa
+  rules:
+  - alert: HpaOperatorInactive
+    expr: max(davit_hpa_active) == 0 unless on () sum(rate(davit_autoscaler_evaluation_duration_seconds_count[10m])) > 0
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: The HPA operator is not scaling workloads.
+      description: >-
+        Another controller manages this cluster's HPAs, and there are no Autoscalers. Start kube-controller-manager with
+        --controllers=*,-horizontal-pod-autoscaler-controller, or uninstall the operator.
+  - alert: HpaOperatorDown
+    expr: absent(leader_election_master_status == 1 and on (job, instance) davit_hpa_active)
+    for: 5m
+    labels: {severity: critical}
+    annotations:
+      summary: The HPA operator has no active replica.
+      description: Workloads are not scaled.
+  - alert: HpaWithoutMetrics
+    expr: >-
+      sum(rate(horizontal_pod_autoscaler_controller_reconciliations_total{error="internal"}[10m]))
+      / sum(rate(horizontal_pod_autoscaler_controller_reconciliations_total[10m])) > 0.1
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $value | humanizePercentage }} of scaling decisions fail."
+      description: See the ScalingActive condition in kubectl describe hpa for the cause.
+  - alert: AutoscalersFailing
+    expr: sum by (error) (rate(davit_autoscaler_evaluation_duration_seconds_count{error!="none"}[10m])) > 0
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: Autoscalers fail with {{ $labels.error }}.
+      description: See the Ready condition in kubectl get autoscalers --all-namespaces.
+  - alert: AutoscalerNotReady
+    expr: >-
+      davit_autoscaler_ready == 0
+      unless on (job, instance) leader_election_master_status == 0
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} is not ready.
+      description: See the Ready condition in kubectl describe autoscaler for the cause.
+  - alert: AutoscalerStuckAtZero
+    expr: >-
+      davit_autoscaler_ready == 0 and davit_autoscaler_current_replicas == 0
+      unless on (job, instance) leader_election_master_status == 0
+    for: 5m
+    labels: {severity: critical}
+    annotations:
+      summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} fails while its workload has no replicas.
+      description: Work may be waiting. Scale the workload manually, or set spec.fallback.
+  - alert: AutoscalerTriggerFailing
+    expr: >-
+      avg_over_time(davit_autoscaler_trigger_up[10m]) < 0.8
+      unless on (job, instance) leader_election_master_status == 0
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} cannot read the trigger {{ $labels.trigger }}.
+      description: Each failure delays scaling down. See status.triggers for the cause.
+  - alert: AutoscalerInFallback
+    expr: >-
+      davit_autoscaler_fallback == 1
+      unless on (job, instance) leader_election_master_status == 0
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} uses its fallback.
+      description: The replica count does not follow the load.
+  - alert: AutoscalerMaxedOut
+    expr: >-
+      davit_autoscaler_desired_replicas >= davit_autoscaler_max_replicas > 1
+      unless on (job, instance) leader_election_master_status == 0
+    for: 30m
+    labels: {severity: warning}
+    annotations:
+      summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} is at its maximum.
+      description: The workload may need a higher spec.maxReplicas.
+  - alert: HpaSlow
+    expr: >-
+      histogram_quantile(0.99,
+      sum by (le) (rate(horizontal_pod_autoscaler_controller_reconciliation_duration_seconds_bucket[10m]))) > 5
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: Scaling decisions take {{ $value | humanizeDuration }}.
+      description: The API server or a metrics source is responding slowly.

@@ -1,0 +1,4 @@
+# HpaController, @RbacRule
+- apiGroups: [metrics.k8s.io]
+  resources: [pods]
+  verbs: [list]

@@ -1,0 +1,3 @@
+global:
+  egressProxy: {secretName: proxy}
+  trustedCA: {configMapName: private-ca}
