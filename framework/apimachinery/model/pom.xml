@@ -41,6 +41,8 @@
                 <include>io/davit/port/**</include>
                 <include>io/davit/rsa/**</include>
                 <include>META-INF/services/*</include>
+                <include>META-INF/LICENSE</include>
+                <include>META-INF/NOTICE</include>
               </includes>
             </configuration>
           </execution>

@@ -86,6 +86,8 @@
               <includes>
                 <include>io/davit/generator/build/ChartContract*</include>
                 <include>io/davit/generator/chart/Helm.class</include>
+                <include>META-INF/LICENSE</include>
+                <include>META-INF/NOTICE</include>
               </includes>
             </configuration>
           </execution>
