@@ -138,7 +138,7 @@ public final class AzureBlobStore implements BlobStore {
     /** @return false if the blob exists */
     private boolean upload(String name, byte[] content) {
         BlockBlobSimpleUploadOptions options = new BlockBlobSimpleUploadOptions(BinaryData.fromBytes(content))
-                .setContentMd5(Requests.md5(content))
+                .setContentMd5(BlobContent.of(content).md5())
                 .setRequestConditions(new BlobRequestConditions().setIfNoneMatch("*"));
         try {
             blob(name).getBlockBlobClient().uploadWithResponse(options, null, Context.NONE);

@@ -1,6 +1,7 @@
 package io.davit.repository.blobstore;
 
 import io.davit.repository.error.RepositoryException;
+import java.io.InputStream;
 import java.util.List;
 
 /**
@@ -21,11 +22,21 @@ public interface BlobStore extends AutoCloseable {
      */
     boolean create(String name, byte[] content);
 
+    /** Like {@link #create(String, byte[])}. Unless the store overrides this, the content is copied into memory. */
+    default boolean create(String name, BlobContent content) {
+        return content.withBytes(bytes -> create(name, bytes));
+    }
+
     /** Reads an entire file. */
     byte[] read(String name);
 
     /** Reads a range of a file. Returns fewer bytes if the file ends within the range. */
     byte[] read(String name, long from, int length);
+
+    /** Like {@link #read(String, long, int)}, with bounded memory. The stream's failures are {@code RepositoryException}s too. */
+    default InputStream open(String name, long from, int length) {
+        return new RangeInputStream(this, name, from, length, InputStream.nullInputStream());
+    }
 
     /** Lists the files whose names start with the prefix, sorted by name. */
     List<BlobInfo> list(String prefix);

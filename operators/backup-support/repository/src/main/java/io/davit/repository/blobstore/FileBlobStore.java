@@ -4,7 +4,9 @@ import io.davit.model.file.PortableFiles;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -56,6 +58,11 @@ public final class FileBlobStore implements BlobStore {
 
     @Override
     public boolean create(String name, byte[] content) {
+        return create(name, BlobContent.of(content));
+    }
+
+    @Override
+    public boolean create(String name, BlobContent content) {
         Path target = root.resolve(name);
         Path unfinished = root.resolve(UNFINISHED).resolve(UUID.randomUUID().toString());
         try {
@@ -96,6 +103,21 @@ public final class FileBlobStore implements BlobStore {
                 at += read;
             }
             return content;
+        } catch (IOException e) {
+            throw failure("read", file, e);
+        }
+    }
+
+    @Override
+    public InputStream open(String name, long from, int length) {
+        Path file = root.resolve(name);
+        try {
+            return new RangeInputStream(
+                    this,
+                    name,
+                    from,
+                    length,
+                    Channels.newInputStream(FileChannel.open(file).position(from)));
         } catch (IOException e) {
             throw failure("read", file, e);
         }
@@ -180,15 +202,12 @@ public final class FileBlobStore implements BlobStore {
         }
     }
 
-    private static void write(Path file, byte[] content) throws IOException {
+    private static void write(Path file, BlobContent content) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PortableFiles.ownerOnlyFile(file))) {
-            // Write in slices, because the JDK copies each write into a direct buffer of the same size.
-            for (int at = 0; at < content.length; ) {
-                at += channel.write(ByteBuffer.wrap(content, at, Math.min(SLICE, content.length - at)));
-            }
+            content.open().transferTo(Channels.newOutputStream(channel));
             channel.force(true);
         }
     }

@@ -3,7 +3,7 @@ package io.davit.repository.blobstore;
 import static io.davit.repository.blobstore.ObjectStoreErrors.cause;
 
 import com.google.api.client.googleapis.json.GoogleJsonResponseException;
-import com.google.api.client.http.ByteArrayContent;
+import com.google.api.client.http.AbstractInputStreamContent;
 import com.google.api.client.http.HttpResponseException;
 import com.google.api.client.http.HttpTransport;
 import com.google.api.services.storage.Storage;
@@ -19,7 +19,6 @@ import java.io.InputStream;
 import java.net.UnknownHostException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +53,12 @@ public final class GcsBlobStore implements BlobStore {
 
     @Override
     public boolean create(String name, byte[] content) {
-        // The same content means that an attempt whose response was lost created the object.
-        return attempt("write", name, () -> upload(name, content)) || Arrays.equals(read(name), content);
+        return create(name, BlobContent.of(content));
+    }
+
+    @Override
+    public boolean create(String name, BlobContent content) {
+        return attempt("write", name, () -> upload(name, content)) || content.isStoredAs(this, name);
     }
 
     @Override
@@ -70,18 +73,30 @@ public final class GcsBlobStore implements BlobStore {
     @Override
     public byte[] read(String name, long from, int length) {
         return attempt("read", name, () -> {
-            Storage.Objects.Get get = objects.get(bucket.name(), folder + name);
-            get.getRequestHeaders().setRange("bytes=" + from + "-" + (from + length - 1));
-            // The media downloader would replace the range.
-            try (InputStream content = get.set("alt", "media").executeAsInputStream()) {
+            try (InputStream content = getRange(name, from, length)) {
                 return content.readNBytes(length);
-            } catch (HttpResponseException e) {
-                if (e.getStatusCode() == 416) {
-                    return new byte[0];
-                }
-                throw e;
             }
         });
+    }
+
+    @Override
+    public InputStream open(String name, long from, int length) {
+        return new RangeInputStream(
+                this, name, from, length, attempt("read", name, () -> getRange(name, from, length)));
+    }
+
+    private InputStream getRange(String name, long from, int length) throws IOException {
+        Storage.Objects.Get get = objects.get(bucket.name(), folder + name);
+        get.getRequestHeaders().setRange("bytes=" + from + "-" + (from + length - 1));
+        try {
+            // The media downloader would replace the range.
+            return get.set("alt", "media").executeAsInputStream();
+        } catch (HttpResponseException e) {
+            if (e.getStatusCode() == 416) {
+                return InputStream.nullInputStream();
+            }
+            throw e;
+        }
     }
 
     @Override
@@ -132,13 +147,12 @@ public final class GcsBlobStore implements BlobStore {
     }
 
     /** @return false if the object exists */
-    private boolean upload(String name, byte[] content) throws IOException {
+    private boolean upload(String name, BlobContent content) throws IOException {
         StorageObject metadata = new StorageObject()
                 .setName(folder + name)
-                .setMd5Hash(Base64.getEncoder().encodeToString(Requests.md5(content)));
-        Storage.Objects.Insert insert = objects.insert(
-                        bucket.name(), metadata, new ByteArrayContent("application/octet-stream", content))
-                .setIfGenerationMatch(0L);
+                .setMd5Hash(Base64.getEncoder().encodeToString(content.md5()));
+        Storage.Objects.Insert insert =
+                objects.insert(bucket.name(), metadata, media(content)).setIfGenerationMatch(0L);
         insert.setDisableGZipContent(true);
         insert.getMediaHttpUploader().setDirectUploadEnabled(true);
         try {
@@ -150,6 +164,25 @@ public final class GcsBlobStore implements BlobStore {
             }
             throw e;
         }
+    }
+
+    private static AbstractInputStreamContent media(BlobContent content) {
+        return new AbstractInputStreamContent("application/octet-stream") {
+            @Override
+            public InputStream getInputStream() {
+                return content.open();
+            }
+
+            @Override
+            public long getLength() {
+                return content.size();
+            }
+
+            @Override
+            public boolean retrySupported() {
+                return true;
+            }
+        };
     }
 
     private <T> T attempt(String verb, String name, Request<T> request) {

@@ -2,6 +2,7 @@ package io.davit.repository.blobstore;
 
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
+import java.io.InputStream;
 import java.util.List;
 
 /**
@@ -29,6 +30,11 @@ public record ReadOnlyBlobStore(BlobStore place, String message) implements Blob
     @Override
     public byte[] read(String name, long from, int length) {
         return place.read(name, from, length);
+    }
+
+    @Override
+    public InputStream open(String name, long from, int length) {
+        return place.open(name, from, length);
     }
 
     @Override

@@ -1,10 +1,8 @@
 package io.davit.repository.blobstore;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 
-/** The limits and the checksum that requests to all object stores have in common. */
+/** The limits that requests to all object stores have in common. */
 final class Requests {
 
     static final int CONCURRENT = 16;
@@ -14,13 +12,4 @@ final class Requests {
     static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
     private Requests() {}
-
-    /** Returns the checksum with which the server rejects an upload that was corrupted in transit. */
-    static byte[] md5(byte[] content) {
-        try {
-            return MessageDigest.getInstance("MD5").digest(content);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
-    }
 }

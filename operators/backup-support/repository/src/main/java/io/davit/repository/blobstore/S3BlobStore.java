@@ -5,14 +5,14 @@ import io.davit.pki.Authorities;
 import io.davit.pki.ClientTls;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
@@ -35,6 +35,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
@@ -89,12 +90,17 @@ public final class S3BlobStore implements BlobStore {
 
     @Override
     public boolean create(String name, byte[] content) {
+        return create(name, BlobContent.of(content));
+    }
+
+    @Override
+    public boolean create(String name, BlobContent content) {
         return attempt("write", name, () -> {
             if (conditions != Conditions.HEEDED && exists(name)) {
-                return holds(name, content);
+                return content.isStoredAs(this, name);
             }
             if (!put(name, content)) {
-                return holds(name, content);
+                return content.isStoredAs(this, name);
             }
             if (conditions == Conditions.UNKNOWN) {
                 conditions = put(name, content) ? Conditions.IGNORED : Conditions.HEEDED;
@@ -114,15 +120,30 @@ public final class S3BlobStore implements BlobStore {
 
     @Override
     public byte[] read(String name, long from, int length) {
+        return getRange(name, from, length, get -> client.getObjectAsBytes(get).asByteArrayUnsafe(), new byte[0]);
+    }
+
+    @Override
+    public InputStream open(String name, long from, int length) {
+        return new RangeInputStream(
+                this,
+                name,
+                from,
+                length,
+                getRange(name, from, length, client::getObject, InputStream.nullInputStream()));
+    }
+
+    private <T> T getRange(String name, long from, int length, Function<GetObjectRequest, T> send, T empty) {
         return attempt("read", name, () -> {
             try {
-                String range = "bytes=" + from + "-" + (from + length - 1);
-                return client.getObjectAsBytes(
-                                get -> get.bucket(bucket.name()).key(key(name)).range(range))
-                        .asByteArrayUnsafe();
+                return send.apply(GetObjectRequest.builder()
+                        .bucket(bucket.name())
+                        .key(key(name))
+                        .range("bytes=" + from + "-" + (from + length - 1))
+                        .build());
             } catch (S3Exception e) {
                 if (e.statusCode() == RANGE_NOT_SATISFIABLE) {
-                    return new byte[0];
+                    return empty;
                 }
                 throw e;
             }
@@ -202,18 +223,18 @@ public final class S3BlobStore implements BlobStore {
     /**
      * @return false if the object exists
      */
-    private boolean put(String name, byte[] content) {
+    private boolean put(String name, BlobContent content) {
         return put(name, content, attempts);
     }
 
-    private boolean put(String name, byte[] content, int left) {
+    private boolean put(String name, BlobContent content, int left) {
         try {
             client.putObject(
                     put -> {
                         // Buckets with Object Lock require a checksum.
                         put.bucket(bucket.name())
                                 .key(key(name))
-                                .contentMD5(Base64.getEncoder().encodeToString(Requests.md5(content)));
+                                .contentMD5(Base64.getEncoder().encodeToString(content.md5()));
                         put.storageClass(upload.storageClass())
                                 .serverSideEncryption(upload.serverSideEncryption())
                                 .ssekmsKeyId(upload.kmsKeyId());
@@ -221,9 +242,7 @@ public final class S3BlobStore implements BlobStore {
                             put.ifNoneMatch("*");
                         }
                     },
-                    // RequestBody.fromBytes would copy the content.
-                    RequestBody.fromContentProvider(
-                            () -> new ByteArrayInputStream(content), content.length, "application/octet-stream"));
+                    RequestBody.fromContentProvider(content::open, content.size(), "application/octet-stream"));
             return true;
         } catch (S3Exception e) {
             if (e.statusCode() == NOT_IMPLEMENTED && conditions != Conditions.IGNORED) {
@@ -243,14 +262,6 @@ public final class S3BlobStore implements BlobStore {
 
     private boolean exists(String name) {
         return list(name).stream().anyMatch(file -> file.name().equals(name));
-    }
-
-    /**
-     * Returns whether the object has this content, which means that an attempt whose response was lost created it. No
-     * two writers produce the same content.
-     */
-    private boolean holds(String name, byte[] content) {
-        return Arrays.equals(read(name), content);
     }
 
     private <T> T attempt(String verb, String name, Supplier<T> request) {

@@ -1,5 +1,6 @@
 package io.davit.repository.restic;
 
+import io.davit.repository.blobstore.BlobContent;
 import io.davit.repository.chunk.ContentHash;
 import io.davit.repository.restic.format.BlobIndex;
 import io.davit.repository.restic.format.BlobReader;
@@ -26,11 +27,11 @@ final class PackCompactor {
     private final ResticKey key;
     private final BlobIndex index;
     private final BlobReader blobs;
-    private final BiConsumer<ContentHash, byte[]> store;
+    private final BiConsumer<ContentHash, BlobContent> store;
     private final BitSet used = new BitSet();
     private final Set<ContentHash> packs = new HashSet<>();
 
-    PackCompactor(ResticKey key, BlobIndex index, BlobReader blobs, BiConsumer<ContentHash, byte[]> store) {
+    PackCompactor(ResticKey key, BlobIndex index, BlobReader blobs, BiConsumer<ContentHash, BlobContent> store) {
         this.key = key;
         this.index = index;
         this.blobs = blobs;
@@ -91,7 +92,7 @@ final class PackCompactor {
         if (pack.size() > 0) {
             byte[] content = pack.take(key);
             ContentHash id = ContentHash.of(content);
-            store.accept(id, content);
+            store.accept(id, BlobContent.of(content));
             packs.add(id);
         }
     }

@@ -3,9 +3,9 @@ package io.davit.repository.restic;
 import io.davit.repository.chunk.ContentHash;
 import io.davit.repository.restic.format.BlobIndex;
 import io.davit.repository.restic.format.IndexFile;
-import io.davit.repository.restic.format.PackFile;
 import io.davit.repository.restic.format.SnapshotFile;
 import io.davit.repository.transfer.MappedFile;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.util.ByteBufferBackedInputStream;
 
 /**
  * The restic repository that one data mover sees. Only its packs are in the location. The key file, the index and the
@@ -24,7 +25,12 @@ import org.jspecify.annotations.Nullable;
 public final class RepositoryView implements AutoCloseable {
 
     /** A readable file. */
-    record Content(int size, PackFile.Ranges ranges) {}
+    record Content(int size, Ranges ranges) {}
+
+    /** Streams a range of a file. */
+    interface Ranges {
+        InputStream open(int from, int length);
+    }
 
     private final ResticRepository repository;
     private final BlobIndex index;
@@ -70,11 +76,10 @@ public final class RepositoryView implements AutoCloseable {
     private void generate(String name, byte[] content) {
         ByteBuffer stored = scratch.slice(scratchSize, content.length).put(content);
         scratchSize += content.length;
-        generated.put(name, new Content(content.length, (from, length) -> {
-            byte[] range = new byte[length];
-            stored.get(from, range);
-            return range;
-        }));
+        generated.put(
+                name,
+                new Content(
+                        content.length, (from, length) -> new ByteBufferBackedInputStream(stored.slice(from, length))));
     }
 
     String password() {
@@ -103,7 +108,7 @@ public final class RepositoryView implements AutoCloseable {
         String pack = ResticRepository.pack(id);
         return Optional.ofNullable(packSizes.get(pack))
                 .filter(_ -> index.hasPack(id))
-                .map(size -> new Content(size.intValue(), repository.ranges(pack)));
+                .map(size -> new Content(size.intValue(), (from, length) -> repository.open(pack, from, length)));
     }
 
     @Override

@@ -2,9 +2,9 @@ package io.davit.repository.restic;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.davit.model.json.Json;
+import io.davit.repository.blobstore.BlobContent;
 import io.davit.repository.chunk.ContentHash;
 import io.davit.repository.restic.format.FormatException;
-import io.davit.repository.transfer.HeapBudget;
 import io.davit.repository.transfer.MappedFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +13,6 @@ import java.io.RandomAccessFile;
 import java.security.MessageDigest;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.node.ArrayNode;
@@ -31,10 +30,10 @@ final class RestProtocol {
     private static final int MAX_SNAPSHOT = 1 << 20;
     private static final int BUFFER = 64 << 10;
 
-    /** The bytes of all uploads that are in memory. Also the size of the largest pack. */
-    private static final int BUDGET = Math.max(26 << 20, HeapBudget.items(6, 1, 512 << 20));
+    private static final int MAX_PACK = BlobContent.MEMORY_LIMIT;
 
-    private static final Semaphore MEMORY = new Semaphore(BUDGET, true);
+    /** Fits into one TLS record. The JDK's server follows each full record with a tiny one, in a packet of its own. */
+    private static final int RECORD = 16_256;
 
     private final RepositoryView view;
 
@@ -42,7 +41,7 @@ final class RestProtocol {
         this.view = view;
     }
 
-    void handle(HttpExchange exchange) throws IOException, InterruptedException {
+    void handle(HttpExchange exchange) throws IOException {
         Matcher path = PATH.matcher(exchange.getRequestURI().getRawPath());
         if (!path.matches()) {
             respond(exchange, 404);
@@ -97,23 +96,24 @@ final class RestProtocol {
             respond(exchange, 416);
             return;
         }
-        try (InputStream content = ResticRepository.stream(file.ranges(), from, end)) {
+        try (InputStream content = file.ranges().open(from, end - from)) {
+            byte[] buffer = new byte[RECORD];
             // Before the headers, so that a failure of the location can still determine the status.
-            byte[] start = content.readNBytes(BUFFER);
+            int count = content.readNBytes(buffer, 0, RECORD);
             if (partial) {
                 exchange.getResponseHeaders()
                         .set("Content-Range", "bytes %d-%d/%d".formatted(from, end - 1, file.size()));
             }
             exchange.sendResponseHeaders(partial ? 206 : 200, end - from);
-            exchange.getResponseBody().write(start);
-            content.transferTo(exchange.getResponseBody());
+            for (; count > 0; count = content.readNBytes(buffer, 0, RECORD)) {
+                exchange.getResponseBody().write(buffer, 0, count);
+            }
         } catch (FormatException lost) {
             respond(exchange, 404);
         }
     }
 
-    private static void write(HttpExchange exchange, String name, VolumeWriter writer)
-            throws IOException, InterruptedException {
+    private static void write(HttpExchange exchange, String name, VolumeWriter writer) throws IOException {
         InputStream body = exchange.getRequestBody();
         if (name.startsWith(ResticRepository.PACKS)) {
             writePack(body, ResticRepository.id(name), writer);
@@ -125,17 +125,16 @@ final class RestProtocol {
         respond(exchange, 200);
     }
 
-    /** Receives the pack into a file, so that a slow or dead data mover holds no memory that others wait for. */
-    private static void writePack(InputStream body, ContentHash id, VolumeWriter writer)
-            throws IOException, InterruptedException {
+    /** Receives the pack into a file, because nothing may be stored before its hash is checked. */
+    private static void writePack(InputStream body, ContentHash id, VolumeWriter writer) throws IOException {
         try (RandomAccessFile spool = MappedFile.temporaryFile()) {
             MessageDigest digest = ContentHash.digest();
             byte[] buffer = new byte[BUFFER];
             int size = 0;
             for (int count; (count = body.readNBytes(buffer, 0, BUFFER)) > 0; size += count) {
-                if (size + count > BUDGET) {
+                if (size + count > MAX_PACK) {
                     throw new FormatException(
-                            "a pack exceeds %d MiB: raise the operator's memory limit".formatted(BUDGET >> 20));
+                            "a pack exceeds %d MiB: raise the operator's memory limit".formatted(MAX_PACK >> 20));
                 }
                 ContentHash.update(digest, buffer, 0, count);
                 spool.write(buffer, 0, count);
@@ -143,17 +142,7 @@ final class RestProtocol {
             if (!ContentHash.of(digest).equals(id)) {
                 throw new FormatException("pack " + id + " does not match its hash");
             }
-            MEMORY.acquire(size);
-            try {
-                byte[] content = new byte[size];
-                spool.seek(0);
-                for (int at = 0; at < size; at += BUFFER) {
-                    spool.readFully(content, at, Math.min(BUFFER, size - at));
-                }
-                writer.addPack(id, content);
-            } finally {
-                MEMORY.release(size);
-            }
+            writer.addPack(id, BlobContent.of(spool));
         }
     }
 }

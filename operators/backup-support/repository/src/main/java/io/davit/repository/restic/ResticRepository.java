@@ -1,6 +1,7 @@
 package io.davit.repository.restic;
 
 import io.davit.model.json.Json;
+import io.davit.repository.blobstore.BlobContent;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.BlobStore.BlobInfo;
 import io.davit.repository.chunk.ContentHash;
@@ -14,7 +15,9 @@ import io.davit.repository.restic.format.ChunkerPolynomial;
 import io.davit.repository.restic.format.FormatException;
 import io.davit.repository.restic.format.PackFile;
 import io.davit.repository.restic.format.ResticKey;
-import io.davit.repository.transfer.PartsInputStream;
+import io.davit.repository.transfer.BulkInputStream;
+import java.io.BufferedInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -27,7 +30,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /** The layout and the key of one volume's restic repository. File names are relative to its folder. */
 final class ResticRepository {
@@ -55,7 +57,7 @@ final class ResticRepository {
 
     private static final Pattern CONTENT = Pattern.compile("(data/[0-9a-f]{2}|index|snapshots)/[0-9a-f]{64}");
     private static final int ID_LENGTH = 64;
-    private static final int SLICE = 2 << 20;
+    private static final int BUFFER = 64 << 10;
 
     private final BlobStore store;
     private final DerivedKeys keys;
@@ -138,7 +140,7 @@ final class ResticRepository {
         configAndKey(password(keys)).forEach((file, content) -> {
             if (!present.contains(file)
                     || (!Arrays.equals(store.read(path(file)), content) && store.deleteIfAllowed(path(file)))) {
-                create(file, content);
+                create(file, BlobContent.of(content));
             }
         });
     }
@@ -149,14 +151,14 @@ final class ResticRepository {
                 .collect(Collectors.toMap(file -> file.name().substring(folder.length() + 1), BlobInfo::size));
     }
 
-    void create(String file, byte[] content) {
+    void create(String file, BlobContent content) {
         store.create(path(file), content);
     }
 
     /** Creates a marker, unless the location is read-only. */
     void mark(String marker) {
         try {
-            create(marker, new byte[] {'\n'});
+            create(marker, BlobContent.of(new byte[] {'\n'}));
         } catch (RepositoryException e) {
             if (e.reason() != Reason.Denied) {
                 throw e;
@@ -178,29 +180,50 @@ final class ResticRepository {
             try {
                 return store.read(path(file), from, length);
             } catch (RepositoryException e) {
-                throw e.reason() == Reason.Missing ? new FormatException("it is missing") : e;
+                throw missingAsDamage(e);
             }
         };
     }
 
-    /** Streams a range of a file with bounded memory. */
-    static InputStream stream(PackFile.Ranges file, int from, int end) {
-        return new PartsInputStream() {
-            private int position = from;
+    /** Streams a range of a file. If it is missing or too short, a {@link FormatException} is thrown. */
+    InputStream open(String file, int from, int length) {
+        try {
+            return new BufferedInputStream(requireLength(store.open(path(file), from, length), length), BUFFER);
+        } catch (RepositoryException e) {
+            throw missingAsDamage(e);
+        }
+    }
+
+    private static InputStream requireLength(InputStream content, int expected) {
+        return new BulkInputStream() {
+            private int remaining = expected;
 
             @Override
-            protected byte @Nullable [] nextPart() {
-                if (position >= end) {
-                    return null;
+            protected int readSome(byte[] into, int offset, int length) throws IOException {
+                if (remaining == 0) {
+                    return -1;
                 }
-                byte[] slice = file.read(position, Math.min(SLICE, end - position));
-                if (slice.length == 0) {
-                    throw new FormatException("it is truncated");
+                try {
+                    int count = content.read(into, offset, length);
+                    if (count < 0) {
+                        throw new FormatException("it is truncated");
+                    }
+                    remaining -= count;
+                    return count;
+                } catch (RepositoryException e) {
+                    throw missingAsDamage(e);
                 }
-                position += slice.length;
-                return slice;
+            }
+
+            @Override
+            public void close() throws IOException {
+                content.close();
             }
         };
+    }
+
+    private static RuntimeException missingAsDamage(RepositoryException e) {
+        return e.reason() == Reason.Missing ? new FormatException("it is missing") : e;
     }
 
     BlobReader blobs(BlobIndex index, Consumer<ContentHash> onDamage) {

@@ -114,7 +114,7 @@ public final class ResticSession implements AutoCloseable {
     }
 
     /** restic retries a 503, and gives up after a 403. */
-    private void serve(HttpExchange exchange) throws IOException, InterruptedException {
+    private void serve(HttpExchange exchange) throws IOException {
         if (closed || failure != null) {
             RestProtocol.respond(exchange, 403);
             return;

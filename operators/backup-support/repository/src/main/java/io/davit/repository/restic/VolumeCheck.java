@@ -92,16 +92,18 @@ final class VolumeCheck {
     }
 
     private void requireIntact(String file, int size) throws IOException {
+        if (size == 0) {
+            throw new FormatException("it is empty");
+        }
         MessageDigest digest = ContentHash.digest();
-        try (InputStream content = ResticRepository.stream(repository.ranges(file), 0, size)) {
-            if (file.startsWith(ResticRepository.PACKS)) {
-                for (Blob blob : PackFile.readHeader(repository.key(), size, repository.ranges(file))) {
-                    byte[] stored = new byte[blob.length()];
-                    ContentHash.update(digest, stored, 0, content.readNBytes(stored, 0, stored.length));
-                    blob.open(repository.key(), stored).close();
-                }
+        Iterable<Blob> blobs = file.startsWith(ResticRepository.PACKS)
+                ? PackFile.readHeader(repository.key(), size, repository.ranges(file))
+                : List.of();
+        try (InputStream content = new DigestInputStream(repository.open(file, 0, size), digest)) {
+            for (Blob blob : blobs) {
+                blob.verify(repository.key(), content);
             }
-            new DigestInputStream(content, digest).transferTo(OutputStream.nullOutputStream());
+            content.transferTo(OutputStream.nullOutputStream());
         }
         if (!ContentHash.of(digest).equals(ResticRepository.id(file))) {
             throw new FormatException("it does not match its hash");

@@ -1,5 +1,6 @@
 package io.davit.repository.restic;
 
+import io.davit.repository.blobstore.BlobContent;
 import io.davit.repository.chunk.ContentHash;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
@@ -12,7 +13,6 @@ import io.davit.repository.restic.format.SnapshotFile;
 import io.davit.repository.transfer.HeapBudget;
 import io.davit.repository.transfer.Parallel;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +38,9 @@ public final class VolumeWriter implements AutoCloseable {
 
     /** Limits the memory of all writers in the process. */
     private static final Semaphore FINISHING = new Semaphore(HeapBudget.items(4, 30 << 20, 8), true);
+
+    /** Held while the header of an upload is in memory, because it can be as large as 16 MiB. */
+    private static final Object HEADER_LOCK = new Object();
 
     private static final int MINUTES_TO_WAIT = 5;
 
@@ -128,14 +132,21 @@ public final class VolumeWriter implements AutoCloseable {
     }
 
     /** Stores a pack whose hash has been checked. */
-    void addPack(ContentHash id, byte[] content) {
-        Iterable<Blob> blobs = PackFile.readHeader(
-                repository.key(), content.length, (from, length) -> Arrays.copyOfRange(content, from, from + length));
+    void addPack(ContentHash id, BlobContent content) {
+        withValidHeader(content, _ -> {});
         store(ResticRepository.pack(id), content);
         if (!index.hasPack(id) && uploaded.add(id)) {
             // On another thread, because the interrupt that ends a session would close the index's files.
-            CompletableFuture.runAsync(() -> index.add(id, blobs.iterator()), Thread::startVirtualThread)
+            CompletableFuture.runAsync(
+                            () -> withValidHeader(content, blobs -> index.add(id, blobs.iterator())),
+                            Thread::startVirtualThread)
                     .join();
+        }
+    }
+
+    private void withValidHeader(BlobContent pack, Consumer<Iterable<Blob>> action) {
+        synchronized (HEADER_LOCK) {
+            action.accept(PackFile.readHeader(repository.key(), pack.size(), pack::read));
         }
     }
 
@@ -168,7 +179,7 @@ public final class VolumeWriter implements AutoCloseable {
         byte[] snapshot =
                 SnapshotFile.write(repository.key(), root, target.time(), target.volume(), List.of(target.run()));
         String snapshotId = ContentHash.of(snapshot).toString();
-        files.add(store(ResticRepository.SNAPSHOTS + snapshotId, snapshot));
+        files.add(store(ResticRepository.SNAPSHOTS + snapshotId, BlobContent.of(snapshot)));
         usable.keySet().retainAll(files);
         files.removeAll(verified);
 
@@ -218,14 +229,15 @@ public final class VolumeWriter implements AutoCloseable {
                 repository.key(),
                 index,
                 unlisted.values(),
-                content -> files.add(store(ResticRepository.INDEXES + ContentHash.of(content), content)));
+                content ->
+                        files.add(store(ResticRepository.INDEXES + ContentHash.of(content), BlobContent.of(content))));
         return files;
     }
 
-    private String store(String file, byte[] content) {
+    private String store(String file, BlobContent content) {
         repository.create(file, content);
-        if (usable.put(file, (long) content.length) == null) {
-            target.listener().onStored(content.length);
+        if (usable.put(file, (long) content.size()) == null) {
+            target.listener().onStored(content.size());
         }
         return file;
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.luben.zstd.Zstd;
 import io.davit.model.json.Json;
 import io.davit.repository.Repository;
+import io.davit.repository.blobstore.BlobContent;
 import io.davit.repository.blobstore.InMemoryBlobStore;
 import io.davit.repository.chunk.ContentHash;
 import io.davit.repository.crypto.DerivedKeys;
@@ -126,7 +127,7 @@ final class SampleLocation {
         PackFile pack = new PackFile();
         pack.add(new Blob(ContentHash.of(plain), tree, 0, stored.length, plain.length), stored);
         byte[] file = pack.take(restic.key());
-        writer.addPack(ContentHash.of(file), file);
+        writer.addPack(ContentHash.of(file), BlobContent.of(file));
         packs.put(content, restic.path(ResticRepository.pack(ContentHash.of(file))));
         return ContentHash.of(plain);
     }

@@ -2,11 +2,12 @@ package io.davit.repository.restic.format;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
+import com.github.luben.zstd.ZstdIOException;
 import io.davit.repository.chunk.ContentHash;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.DigestInputStream;
+import java.security.MessageDigest;
 
 /**
  * A chunk of a file, or a directory listing, in a pack.
@@ -19,6 +20,9 @@ public record Blob(ContentHash id, boolean tree, int offset, int length, int unc
 
     /** The size of restic's largest chunks. Only trees can be larger, and those are decompressed as streams. */
     static final int MAX_CHUNK = 8 << 20;
+
+    /** Up to this size, decoding in memory is faster than setting up streams. */
+    private static final int SMALL = 128 << 10;
 
     public Blob {
         if (offset < 0
@@ -53,18 +57,36 @@ public record Blob(ContentHash id, boolean tree, int offset, int length, int unc
             return new ByteArrayInputStream(decode(key, stored));
         }
         byte[] compressed = key.decrypt(stored);
-        try (DigestInputStream content =
-                new DigestInputStream(JsonFiles.decompress(compressed, 0), ContentHash.digest())) {
-            byte[] buffer = new byte[1 << 14];
-            long size = 0;
-            for (int count; size <= size() && (count = content.read(buffer)) >= 0; ) {
-                size += count;
-            }
-            require(ContentHash.of(content.getMessageDigest()), size);
+        try (InputStream content = JsonFiles.decompress(compressed, 0)) {
+            require(content);
             return JsonFiles.decompress(compressed, 0);
         } catch (IOException e) {
             throw new FormatException("blob " + id + " cannot be decompressed", e);
         }
+    }
+
+    /** Reads the blob from a pack and checks it as {@link #decode} does, with bounded memory. */
+    public void verify(ResticKey key, InputStream pack) throws IOException {
+        if (Math.max(length, uncompressedLength) <= SMALL) {
+            decode(key, pack.readNBytes(length));
+            return;
+        }
+        InputStream plain = key.decrypt(pack, length);
+        try (InputStream content = uncompressedLength == 0 ? plain : JsonFiles.decompress(plain)) {
+            require(content);
+        } catch (ZstdIOException e) {
+            throw new FormatException("blob " + id + " cannot be decompressed", e);
+        }
+    }
+
+    private void require(InputStream content) throws IOException {
+        MessageDigest digest = ContentHash.digest();
+        byte[] buffer = new byte[1 << 14];
+        long size = 0;
+        for (int count; size <= size() && (count = content.read(buffer)) >= 0; size += count) {
+            digest.update(buffer, 0, count);
+        }
+        require(ContentHash.of(digest), size);
     }
 
     private void require(ContentHash hash, long size) {

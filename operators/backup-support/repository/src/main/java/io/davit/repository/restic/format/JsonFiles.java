@@ -1,5 +1,6 @@
 package io.davit.repository.restic.format;
 
+import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -36,8 +37,11 @@ final class JsonFiles {
     }
 
     static InputStream decompress(byte[] bytes, int from) throws IOException {
-        return new ZstdInputStreamNoFinalizer(new ByteArrayInputStream(bytes, from, bytes.length - from))
-                .setLongMax(MAX_WINDOW_LOG);
+        return decompress(new ByteArrayInputStream(bytes, from, bytes.length - from));
+    }
+
+    static InputStream decompress(InputStream compressed) throws IOException {
+        return new ZstdInputStreamNoFinalizer(compressed, RecyclingBufferPool.INSTANCE).setLongMax(MAX_WINDOW_LOG);
     }
 
     /** Advances to the value of the object's next property and returns its name; null at the object's end. */

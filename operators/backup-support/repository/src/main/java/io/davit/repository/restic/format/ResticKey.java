@@ -3,6 +3,9 @@ package io.davit.repository.restic.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.model.json.Json;
+import io.davit.repository.transfer.BulkInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -73,7 +76,7 @@ public final class ResticKey {
     /** @param nonce must never be used for other content */
     public byte[] encrypt(byte[] plain, byte[] nonce) {
         byte[] sealed = Arrays.copyOf(nonce, plain.length + OVERHEAD);
-        applyKeyStream(nonce, plain, 0, sealed, NONCE_LENGTH, plain.length);
+        applyKeyStream(cipher(nonce), plain, 0, sealed, NONCE_LENGTH, plain.length);
         System.arraycopy(mac(sealed), 0, sealed, sealed.length - MAC_LENGTH, MAC_LENGTH);
         return sealed;
     }
@@ -82,20 +85,62 @@ public final class ResticKey {
         if (sealed.length < OVERHEAD
                 || !MessageDigest.isEqual(
                         mac(sealed), Arrays.copyOfRange(sealed, sealed.length - MAC_LENGTH, sealed.length))) {
-            throw new FormatException("its authentication code does not match");
+            throw notAuthentic();
         }
         byte[] plain = new byte[sealed.length - OVERHEAD];
-        applyKeyStream(sealed, sealed, NONCE_LENGTH, plain, 0, plain.length);
+        applyKeyStream(cipher(sealed), sealed, NONCE_LENGTH, plain, 0, plain.length);
         return plain;
     }
 
-    private void applyKeyStream(byte[] nonce, byte[] in, int from, byte[] out, int to, int length) {
+    /** Decrypts the next bytes of a stream, which stays open. They are authentic only once the last one has been read. */
+    InputStream decrypt(InputStream sealed, int sealedLength) throws IOException {
+        byte[] nonce = sealed.readNBytes(NONCE_LENGTH);
+        if (nonce.length < NONCE_LENGTH) {
+            throw notAuthentic();
+        }
+        Cipher cipher = cipher(nonce);
+        Poly1305 mac = startMac(nonce);
+        return new BulkInputStream() {
+            private final byte[] buffer = new byte[4 * SLICE];
+            private int remaining = sealedLength - OVERHEAD;
+
+            @Override
+            protected int readSome(byte[] into, int offset, int length) throws IOException {
+                if (remaining == 0) {
+                    return -1;
+                }
+                int count = sealed.readNBytes(buffer, 0, Math.min(buffer.length, Math.min(length, remaining)));
+                mac.update(buffer, 0, count);
+                remaining -= count;
+                if (count == 0
+                        || (remaining == 0 && !MessageDigest.isEqual(finish(mac), sealed.readNBytes(MAC_LENGTH)))) {
+                    throw notAuthentic();
+                }
+                applyKeyStream(cipher, buffer, 0, into, offset, count);
+                return count;
+            }
+        };
+    }
+
+    private static FormatException notAuthentic() {
+        return new FormatException("its authentication code does not match");
+    }
+
+    private Cipher cipher(byte[] nonce) {
         try {
             Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
             cipher.init(
                     Cipher.ENCRYPT_MODE,
                     new SecretKeySpec(encryption, "AES"),
                     new IvParameterSpec(nonce, 0, NONCE_LENGTH));
+            return cipher;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void applyKeyStream(Cipher cipher, byte[] in, int from, byte[] out, int to, int length) {
+        try {
             for (int done = 0; done < length; done += SLICE) {
                 cipher.update(in, from + done, Math.min(SLICE, length - done), out, to + done);
             }
@@ -105,13 +150,22 @@ public final class ResticKey {
     }
 
     private byte[] mac(byte[] sealed) {
+        Poly1305 mac = startMac(sealed);
+        mac.update(sealed, NONCE_LENGTH, sealed.length - OVERHEAD);
+        return finish(mac);
+    }
+
+    private Poly1305 startMac(byte[] nonce) {
         Poly1305 mac = new Poly1305(AESEngine.newInstance());
         byte[] key = ByteBuffer.allocate(macR.length + macK.length)
                 .put(macR)
                 .put(macK)
                 .array();
-        mac.init(new ParametersWithIV(new KeyParameter(key), sealed, 0, NONCE_LENGTH));
-        mac.update(sealed, NONCE_LENGTH, sealed.length - OVERHEAD);
+        mac.init(new ParametersWithIV(new KeyParameter(key), nonce, 0, NONCE_LENGTH));
+        return mac;
+    }
+
+    private static byte[] finish(Poly1305 mac) {
         byte[] code = new byte[MAC_LENGTH];
         mac.doFinal(code, 0);
         return code;
