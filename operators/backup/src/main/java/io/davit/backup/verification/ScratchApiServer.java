@@ -55,7 +55,8 @@ final class ScratchApiServer implements AutoCloseable {
     private final ClusterClient api;
 
     ScratchApiServer() {
-        Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.96.0.1"), Clock.systemUTC());
+        // The default address of the kubernetes Service. With another, the server would generate an RSA key to add it.
+        Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         String token = UUID.randomUUID().toString();
         server = DavitServer.start(DavitServerOptions.of(store, keyring)
                 .withTokens(List.of(
