@@ -14,8 +14,13 @@ import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
+import io.davit.repository.transfer.MappedFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
@@ -61,6 +66,30 @@ abstract class BlobStoreContract {
         assertThat(blobStore.read("packs/a", 3, 4)).asString(UTF_8).isEqualTo("3456");
         assertThat(blobStore.read("packs/a", 8, 4)).asString(UTF_8).isEqualTo("89");
         assertThat(blobStore.read("packs/a", 12, 4)).isEmpty();
+    }
+
+    @Test
+    void streamsUploadsAndRanges() throws IOException {
+        BlobStore store = place();
+        byte[] content = new byte[(2 << 20) + 100];
+        new Random(1).nextBytes(content);
+        try (RandomAccessFile file = MappedFile.temporaryFile()) {
+            file.write(content);
+            assertThat(store.create("packs/a", BlobContent.of(file))).isTrue();
+            file.setLength(2 << 20);
+            assertThat(store.create("packs/a", BlobContent.of(file))).isFalse();
+        }
+
+        assertThat(stream(store, "packs/a", 3, 4)).isEqualTo(Arrays.copyOfRange(content, 3, 7));
+        assertThat(stream(store, "packs/a", 0, content.length + 1)).isEqualTo(content);
+        assertThat(stream(store, "packs/a", content.length, 1)).isEmpty();
+        assertThatThrownBy(() -> stream(store, "packs/b", 0, 1)).hasMessage(store + "/packs/b is missing");
+    }
+
+    static byte[] stream(BlobStore store, String name, int from, int length) throws IOException {
+        try (InputStream range = store.open(name, from, length)) {
+            return range.readAllBytes();
+        }
     }
 
     @Test

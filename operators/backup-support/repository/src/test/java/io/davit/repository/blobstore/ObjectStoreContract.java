@@ -38,6 +38,7 @@ abstract class ObjectStoreContract extends BlobStoreContract {
             assertFails(reason, () -> store.create("keys/1", new byte[1])).hasMessageContaining(message);
             assertFails(reason, () -> store.read("keys/1")).hasMessageContaining(message);
             assertFails(reason, () -> store.read("keys/1", 0, 1)).hasMessageContaining(message);
+            assertFails(reason, () -> stream(store, "keys/1", 0, 1)).hasMessageContaining(message);
             assertFails(reason, () -> store.delete("keys/1")).hasMessageContaining(message);
         }
     }
