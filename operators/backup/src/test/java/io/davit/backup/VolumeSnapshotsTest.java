@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -85,22 +86,54 @@ class VolumeSnapshotsTest {
             ClusterRestorer restorer, ClusterClient api, InMemoryRun run, String namespace, String status) {
         CompletableFuture<Restore.Status> result = CompletableFuture.supplyAsync(
                 () -> restorer.restore(into(namespace), run, _ -> {}), Thread::startVirtualThread);
+        updateImportedSnapshot(api, namespace, status, result);
+        return result.join();
+    }
+
+    private static void updateImportedSnapshot(
+            ClusterClient api, String namespace, String status, CompletableFuture<Restore.Status> result) {
         String snapshots = GROUP + "/namespaces/" + namespace + "/volumesnapshots";
         String name = Await.atMost(Duration.ofMinutes(1))
                 .until(() -> read(api, snapshots).at("/items/0/metadata/name").asText(), found -> !found.isEmpty());
         assertThat(result).isNotDone();
         send(api, "PATCH", snapshots + "/" + name, MERGE, "{\"status\":" + status + "}");
-        return result.join();
+    }
+
+    /** This cluster has no VolumeSnapshotContent of the run, as if another cluster had taken the snapshot. */
+    private static void assertForeignSnapshotIsAwaited(ClusterRestorer restorer, ClusterClient api, InMemoryRun run) {
+        List<String> progress = new CopyOnWriteArrayList<>();
+        CompletableFuture<Restore.Status> result = CompletableFuture.supplyAsync(
+                () -> restorer.restore(
+                        into("moved", List.of()), run, status -> progress.add(String.valueOf(status.progress()))),
+                Thread::startVirtualThread);
+        updateImportedSnapshot(api, "moved", "{\"readyToUse\":true}", result);
+        Await.atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(progress)
+                        .anyMatch(step -> step.contains("waiting until PVC moved/files is provisioned")));
+        assertThat(result).isNotDone();
+
+        send(
+                api,
+                "PATCH",
+                "/api/v1/namespaces/moved/persistentvolumeclaims/files/status",
+                MERGE,
+                "{\"status\":{\"phase\":\"Bound\"}}");
+
+        assertThat(result.join().failed()).isZero();
     }
 
     private static Restore into(String namespace) {
+        return into(namespace, List.of("shop"));
+    }
+
+    private static Restore into(String namespace, List<String> selected) {
         Restore restore = new Restore();
         restore.setMetadata(new ObjectMetaBuilder().withName("copy").build());
         restore.setSpec(new Restore.Spec(
                 "nightly",
                 null,
                 null,
-                List.of("shop"),
+                selected,
                 Map.of("shop", namespace),
                 null,
                 null,
@@ -225,6 +258,7 @@ class VolumeSnapshotsTest {
             assertThatThrownBy(() -> read(api, GROUP + "/volumesnapshotcontents/made"))
                     .isInstanceOf(KubernetesClientException.class)
                     .hasMessageContaining("not found");
+            assertForeignSnapshotIsAwaited(clusterRestorer, api, run);
         }
     }
 }

@@ -298,4 +298,32 @@ class BackupOperatorTest {
         clock.advance(Duration.ofMinutes(10));
         assertThat(shop.awaitEnd(late).failure()).extracting(Failure::reason).isEqualTo("DeadlineExceeded");
     }
+
+    @Test
+    void aHungRestoreEndsAtItsDeadline(TestCluster cluster, KubernetesClient client) {
+        Workload shop = new Workload(cluster, client);
+        shop.allow("edit");
+        shop.start("db", "", "accessModes: [ReadWriteOnce]");
+        shop.awaitEnd(
+                shop.backUp(
+                        "dump",
+                        "sources: [{command: {name: db, podSelector: {matchLabels: {app: shop}}, dump: [echo, rows], restore: [sleep, '86400']}}]"));
+        cluster.apply("""
+                apiVersion: davit.io/v1
+                kind: Restore
+                metadata: {name: late}
+                spec: {backup: dump, activeDeadlineSeconds: 600, conflictPolicies: {commands: Update}}
+                """);
+        cluster.await(
+                Restore.class,
+                "late",
+                restore -> restore.getStatus() != null
+                        && String.valueOf(restore.getStatus().progress()).startsWith("restoring commands/"));
+
+        clock.advance(Duration.ofMinutes(11));
+
+        Restore ended = cluster.await(
+                Restore.class, "late", restore -> restore.getStatus().failure() != null);
+        assertThat(ended.getStatus().failure()).extracting(Failure::reason).isEqualTo("DeadlineExceeded");
+    }
 }
