@@ -42,7 +42,8 @@ public final class ManifestCheck implements AutoCloseable {
      * Returns one result for each manifest, in order, followed by the warnings about policies that can match nothing.
      *
      * @param policies policies, bindings and parameters, in addition to those among the manifests
-     * @throws io.davit.admission.manifest.UnreadableManifestException if one of the policies is invalid
+     * @throws io.davit.admission.manifest.UnreadableManifestException if one of the policies is invalid, or an
+     *     exception or a {@code davit.io} annotation among the manifests
      */
     public List<CheckedManifest> check(Collection<Manifest> policies, Collection<Manifest> manifests) {
         List<ExpandedManifest> inputs =

@@ -1,7 +1,6 @@
 package io.davit.admission.verdict;
 
 import io.davit.admission.builtin.CheckableKind;
-import io.davit.admission.image.ImageVerifier;
 import io.davit.admission.manifest.Manifest;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.error.ApiException;
@@ -73,15 +72,6 @@ public final class PolicyFiles {
             return new Manifest(manifest.file(), manifest.line(), valid);
         } catch (ApiException e) {
             throw manifest.refused(e.message());
-        }
-    }
-
-    /** Validates what an API server does not know: an exception, or the {@code davit.io} annotations of a policy. */
-    public static void validateExtensions(Manifest manifest) {
-        if (manifest.kind().equals(PolicyException.KIND)) {
-            PolicyException.of(manifest);
-        } else if (PolicyObjects.isPolicy(manifest.object())) {
-            PolicyOptions.of(manifest, ImageVerifier.offline());
         }
     }
 

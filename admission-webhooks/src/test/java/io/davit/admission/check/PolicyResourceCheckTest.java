@@ -53,25 +53,19 @@ class PolicyResourceCheckTest {
                 {apiVersion: davit.io/v1, kind: Bakup, metadata: {name: a}}
                 ---
                 {apiVersion: davit.io/v2, kind: MutatingPolicy, metadata: {name: a}}
-                ---
-                {apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: a}, spec: {}}
-                ---
-                {apiVersion: davit.io/v1, kind: MutatingPolicy, metadata: {name: b, annotations: {davit.io/pod-templates: all}}}
                 """;
         try (ManifestCheck check = new ManifestCheck()) {
             List<CheckedManifest> checked = check.check(List.of(), manifests(POLICY + objects));
             assertThat(checked)
                     .as("%s", findings(checked))
                     .map(CheckedManifest::isRefused)
-                    .containsExactly(false, false, true, true, true, true, true);
+                    .containsExactly(false, false, true, true, true);
             assertThat(findings(checked))
                     .zipSatisfy(
                             List.of(
                                     "unknown field \"spec.maxReplica\"",
                                     "unknown kind Bakup",
-                                    "use kind MutatingPolicy in davit.io/v1",
-                                    "spec.until",
-                                    "MutatingPolicy b: the annotation"),
+                                    "use kind MutatingPolicy in davit.io/v1"),
                             (finding, expected) -> assertThat(finding).contains(expected));
         }
     }

@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -54,6 +55,27 @@ class PolicyCommandTest {
         assertThat(run("check", "--policy", "image-registries", files.toString()))
                 .isEqualTo(2);
         assertThat(said.toString()).contains("add the ConfigMap image-registries in namespace default");
+    }
+
+    @Test
+    void exitsWith2ForAnInvalidExceptionOrAnnotation() throws IOException {
+        write("policy.yaml", "{apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: a}, spec: {}}");
+        assertThat(run("check", "-p", "none", files.toString())).isEqualTo(2);
+        assertThat(said.toString()).contains("policy.yaml", "spec.until");
+
+        for (String annotation : List.of("davit.io/pod-templates", "davit.io/lookups")) {
+            write("policy.yaml", """
+                    apiVersion: davit.io/v1
+                    kind: ValidatingPolicy
+                    metadata: {name: a, annotations: {%s: all}}
+                    spec:
+                      matchConstraints:
+                        resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+                      validations: [{expression: "true"}]
+                    """.formatted(annotation));
+            assertThat(run("check", "-p", "none", files.toString())).isEqualTo(2);
+            assertThat(said.toString()).contains(annotation);
+        }
     }
 
     @Test
