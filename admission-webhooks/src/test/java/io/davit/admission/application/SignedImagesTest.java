@@ -36,7 +36,7 @@ class SignedImagesTest extends OnKubernetes {
         try {
             registry = new PrivateRegistry(Files.createDirectory(home.resolve("registry")));
             return """
-                    failurePolicy: Fail
+                    failClosed: true
                     scan: {policyReports: true, interval: 5s}
                     policies: {reads: [{apiGroups: [""], resources: [configmaps], namespace: platform}]}
                     imageVerification: {registries: ["%s"], pullSecrets: [shared], podPullSecrets: true, caBundle: %s}
@@ -157,6 +157,33 @@ class SignedImagesTest extends OnKubernetes {
 
     @Test
     @Order(5)
+    void admitsNoImageWhileTheServiceIsDown() throws Exception {
+        String signed = registry.pushSigned("shop/web", true, KEY);
+        String unsigned = registry.push("shop/web");
+        // Other policies must not be the reason for failing closed.
+        cluster.delete(Examples.inGuide("webhook-service.md", "name: team-label"));
+        cluster.delete(Examples.inGuide("webhook-service.md", "name: team-of-namespace"));
+        installation.stop(replica);
+        replica = startReplica();
+        awaitPinned(pod(tag(signed)), signed);
+
+        installation.stop(replica);
+
+        assertThat(List.of(pod(unsigned), pod(tag(signed)), Examples.deployment("shop", "web", unsigned)))
+                .allSatisfy(each -> assertThat(cluster.dryRun(each).message()).contains("failed calling webhook"));
+        ObjectNode own = pod(unsigned);
+        Meta.of(own).namespace(NAMESPACE);
+        assertThat(cluster.dryRun(own).message()).isEmpty();
+        cluster.add("{apiVersion: v1, kind: ConfigMap, metadata: {name: unaffected, namespace: shop}}");
+
+        replica = startReplica();
+
+        awaitPinned(pod(tag(signed)), signed);
+        awaitDenial(pod(unsigned), "it has no signature");
+    }
+
+    @Test
+    @Order(6)
     void onlyCachedDigestsPassWhileTheRegistryIsDown() throws Exception {
         String signed = registry.pushSigned("shop/web", true, KEY);
         awaitPinned(pod(tag(signed)), signed);
