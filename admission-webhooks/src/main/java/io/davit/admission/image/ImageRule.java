@@ -1,12 +1,12 @@
 package io.davit.admission.image;
 
 import com.google.re2j.Pattern;
-import io.davit.admission.registry.ImageReference;
 import io.davit.admission.signature.KeySigner;
 import io.davit.admission.signature.KeylessSigner;
 import io.davit.admission.signature.Signer;
 import io.davit.model.configuration.Section;
 import io.davit.model.error.FieldPath;
+import io.davit.model.image.ImageReference;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

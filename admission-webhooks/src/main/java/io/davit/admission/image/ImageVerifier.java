@@ -1,7 +1,7 @@
 package io.davit.admission.image;
 
-import io.davit.admission.registry.ImageReference;
 import io.davit.admission.signature.Signer;
+import io.davit.model.image.ImageReference;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

@@ -1,5 +1,6 @@
 package io.davit.admission.registry;
 
+import io.davit.model.image.ImageReference;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.davit.admission.registry;
 
 import com.google.common.hash.Hashing;
+import io.davit.model.image.ImageReference;
 import io.davit.model.json.Json;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -1,21 +1,20 @@
 package io.davit.admission.registry;
 
-import io.davit.model.json.Json;
+import io.davit.model.image.DockerKeyring;
+import io.davit.model.image.ImageReference;
 import io.davit.model.name.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads registry credentials from Secrets.
+ * Selects the Secrets whose credentials the service uses for a pod.
  *
  * @param namespace the service's namespace
  * @param names the Secrets in that namespace, which are used for all pods
  * @param ofPods whether a pod's own {@code imagePullSecrets} are used too
- * @see <a href="https://kubernetes.io/docs/concepts/containers/images/#config-json">Interpretation of config.json</a>
  */
 public record PullSecrets(Source cluster, String namespace, List<String> names, boolean ofPods) {
 
@@ -66,44 +65,14 @@ public record PullSecrets(Source cluster, String namespace, List<String> names, 
         for (String name : names) {
             secrets.add(cluster.get(namespace, "secrets", name));
         }
-        return secrets.stream()
-                .flatMap(secret -> authorizationsIn(secret.path("data"), image).stream())
-                .distinct()
-                .toList();
+        DockerKeyring keyring = new DockerKeyring();
+        secrets.forEach(
+                secret -> keyring.add(key -> secret.path("data").path(key).asString("")));
+        return keyring.lookup(image).stream().map(PullSecrets::basic).toList();
     }
 
-    private static List<String> authorizationsIn(JsonNode data, ImageReference image) {
-        try {
-            boolean legacy = data.has(".dockercfg");
-            JsonNode file = Json.mapper().readTree(decoded(data.path(legacy ? ".dockercfg" : ".dockerconfigjson")));
-            return (legacy ? file : file.path("auths"))
-                    .propertyStream()
-                    .filter(entry -> covers(entry.getKey(), image))
-                    .map(entry -> basic(entry.getValue()))
-                    .toList();
-        } catch (JacksonException | IllegalArgumentException e) {
-            return List.of();
-        }
-    }
-
-    private static boolean covers(String key, ImageReference image) {
-        String[] parts = key.replaceFirst("^https?://", "")
-                .replaceFirst("(/v[12])?/?$", "")
-                .split("/", 2);
-        String host = ImageReference.normalizedRegistry(parts[0]);
-        return (host.equals(image.registry()) || host.equals(image.registry().replaceFirst("^[^.]+\\.", "*.")))
-                && (parts.length == 1 || (image.repository() + "/").startsWith(parts[1] + "/"));
-    }
-
-    private static String basic(JsonNode entry) {
-        byte[] auth = decoded(entry.path("auth"));
-        String login = entry.path("username").asString("") + ":"
-                + entry.path("password").asString("");
-        return "Basic "
-                + Base64.getEncoder().encodeToString(auth.length > 0 ? auth : login.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static byte[] decoded(JsonNode base64) {
-        return Base64.getMimeDecoder().decode(base64.asString(""));
+    private static String basic(DockerKeyring.Credential credential) {
+        String login = credential.username() + ":" + credential.password();
+        return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,5 +1,6 @@
 package io.davit.admin.audit;
 
+import io.davit.model.image.ImageReference;
 import java.util.Optional;
 import java.util.Set;
 
@@ -35,8 +36,9 @@ enum AddOn {
                 .filter(each -> each.replicas() > 0)
                 .filter(each -> known.contains(each.item().name())
                         || each.containers()
-                                .anyMatch(container -> known.contains(
-                                        ImageReference.of(container).name())))
+                                .anyMatch(container -> known.contains(ImageReference.of(
+                                                container.path("image").asString(""))
+                                        .baseName())))
                 .map(Workload::item)
                 .findFirst();
     }

@@ -1,5 +1,6 @@
 package io.davit.admin.audit;
 
+import io.davit.model.image.ImageReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +106,9 @@ final class SecurityChecks {
                 : Stream.empty();
         Stream<Finding> images = Workload.judged(cluster)
                 .flatMap(each -> each.ofContainers(
-                        container -> ImageReference.of(container).floats()
+                        container -> ImageReference.of(container.path("image").asString(""))
+                                        .version()
+                                        .equals("latest")
                                 ? List.of("uses image "
                                         + container.path("image").asString("") + ", which is not pinned to a version")
                                 : List.of(),

@@ -1,5 +1,6 @@
 package io.davit.admin.audit;
 
+import io.davit.model.image.ImageReference;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -155,7 +156,8 @@ final class VersionChecks {
 
     private static Optional<ComponentVersion> ofImage(ClusterObject pod) {
         return ComponentVersion.of(
-                ImageReference.of(pod.at("/spec/containers/0")).tag());
+                ImageReference.of(pod.at("/spec/containers/0/image").asString(""))
+                        .tag());
     }
 
     private static Optional<ComponentVersion> ofKubelet(ClusterObject node) {

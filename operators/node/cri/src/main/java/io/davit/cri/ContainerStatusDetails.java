@@ -1,7 +1,7 @@
 package io.davit.cri;
 
-import io.davit.cri.pods.ImageName;
 import io.davit.kubelet.access.PodContainers;
+import io.davit.model.image.ImageReference;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
@@ -27,7 +27,7 @@ final class ContainerStatusDetails {
                             .map(ContainerStatusDetails::of)
                             .toList());
                     if (each.getContainerID() != null) {
-                        each.setImage(ImageName.qualified(each.getImage()));
+                        each.setImage(ImageReference.of(each.getImage()).toString());
                     }
                 });
         return copy;

@@ -3,7 +3,7 @@ package io.davit.cri;
 import io.davit.cri.linux.HostInfo;
 import io.davit.cri.linux.NodeException;
 import io.davit.cri.linux.ProcessRunner;
-import io.davit.cri.pods.ImageName;
+import io.davit.model.image.ImageReference;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,13 +78,13 @@ public final class ImageArchive {
     /** Tags the images with fully qualified names, which the runtime requires. */
     private List<String> named(Path file, List<String> own, List<String> unnamed, String name) {
         Map<String, String> sources = new LinkedHashMap<>();
-        own.forEach(each -> sources.put(ImageName.qualified(each), each));
+        own.forEach(each -> sources.put(ImageReference.of(each).toString(), each));
         if (!name.isEmpty()) {
             if (own.size() + unnamed.size() != 1) {
                 throw new NodeException(
                         "--name needs a file with one image, and " + file + " has " + (own.size() + unnamed.size()));
             }
-            sources.put(ImageName.qualified(name), own.isEmpty() ? unnamed.getFirst() : own.getFirst());
+            sources.put(ImageReference.of(name).toString(), own.isEmpty() ? unnamed.getFirst() : own.getFirst());
         }
         if (sources.isEmpty()) {
             throw new NodeException(file + " has no image with a name: give it one with --name");

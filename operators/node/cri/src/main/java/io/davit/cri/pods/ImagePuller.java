@@ -7,6 +7,8 @@ import io.davit.cri.linux.NodeException;
 import io.davit.kubelet.ContainerRuntime.Preparing;
 import io.davit.kubelet.ContainerRuntime.Start;
 import io.davit.kubelet.ContainerRuntime.StartFailed;
+import io.davit.model.image.DockerKeyring;
+import io.davit.model.image.ImageReference;
 import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -109,7 +111,7 @@ final class ImagePuller {
         Pull result = new Done();
         try {
             Optional<String> before = node.cri().image(name).map(CriClient.Image::id);
-            pullWithAny(name, PullSecrets.matching(secrets(pod), name));
+            pullWithAny(name, credentials(pod, name));
             CriClient.Image image = node.cri()
                     .image(name)
                     .orElseThrow(() -> new NodeException("the runtime does not list the image that it has pulled"));
@@ -130,6 +132,23 @@ final class ImagePuller {
             pulls.put(name, result);
         }
         node.cluster().enqueue(Key.of(pod));
+    }
+
+    private List<AuthConfig> credentials(Pod pod, String image) {
+        DockerKeyring keyring = new DockerKeyring();
+        for (Secret secret : secrets(pod)) {
+            if (!keyring.add(key -> secret.getData().getOrDefault(key, ""))) {
+                throw new NodeException(
+                        "the pull secret " + secret.getMetadata().getName() + " is not a valid Docker configuration");
+            }
+        }
+        return keyring.lookup(ImageReference.of(image)).stream()
+                .map(each -> AuthConfig.newBuilder()
+                        .setUsername(each.username())
+                        .setPassword(each.password())
+                        .setIdentityToken(each.identityToken())
+                        .build())
+                .toList();
     }
 
     private List<Secret> secrets(Pod pod) {
