@@ -58,7 +58,7 @@ final class DryRunApiServer implements AutoCloseable {
     private final Map<GroupVersionKind, Resource> known = new HashMap<>();
 
     DryRunApiServer() {
-        Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.96.0.1"), Clock.systemUTC());
+        Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         server = DavitServer.start(DavitServerOptions.of(store, keyring)
                 .withTokens(List.of(
                         new StaticToken(token, new Caller("check", "", List.of(Keyring.ADMINISTRATORS), Map.of()))))
