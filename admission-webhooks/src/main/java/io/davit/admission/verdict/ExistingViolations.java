@@ -22,9 +22,11 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
         }
         List<Violation> existing = tolerated();
         // That the policy cannot be evaluated says nothing about the old object.
+        boolean anyMessage = !validator.options().comparesMessages()
+                && existing.stream().anyMatch(each -> !each.message().endsWith(KnownObjects.OVER_BUDGET));
         return violations.stream()
                 .map(each -> each.action() == Action.Deny
-                                && existing.contains(each)
+                                && (anyMessage || existing.contains(each))
                                 && (!each.message().endsWith(KnownObjects.OVER_BUDGET) || Cleanup.is(request))
                         ? new Violation(Action.Warn, each.message(), each.reason())
                         : each)

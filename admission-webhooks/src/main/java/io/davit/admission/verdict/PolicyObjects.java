@@ -25,7 +25,7 @@ public final class PolicyObjects {
      */
     public static final String POD_TEMPLATES = "davit.io/pod-templates";
 
-    /** The annotation that, if {@code true}, admits an update whose violations the old object already had. */
+    /** The annotation that, if {@code true}, admits an update whose violations the old object already had. With {@code any}, their messages may differ. */
     public static final String ALLOW_EXISTING_VIOLATIONS = "davit.io/allow-existing-violations";
 
     /** The annotation that maps variable names to the {@code apiVersion}, {@code kind} and {@code namespace} to read. */

@@ -17,30 +17,38 @@ import org.jspecify.annotations.Nullable;
  * The annotations with which a policy selects behavior that the API server does not have.
  *
  * @param workloads the resources to whose pod templates the policy applies
+ * @param comparesMessages whether a violation exists already only if its message is the same
  * @param signatures null unless the policy verifies images
  */
 record PolicyOptions(
         List<Workload> workloads,
         boolean allowsExistingViolations,
+        boolean comparesMessages,
         Lookups lookups,
         @Nullable ImageSignatures signatures) {
 
-    static final PolicyOptions NONE = new PolicyOptions(List.of(), false, Lookups.NONE, null);
+    static final PolicyOptions NONE = new PolicyOptions(List.of(), false, true, Lookups.NONE, null);
 
     /** @throws io.davit.admission.manifest.UnreadableManifestException if an annotation is invalid */
     static PolicyOptions of(Manifest policy, ImageVerifier verifier) {
         Map<String, String> annotations = Meta.of(policy.object()).annotations();
         String existing = annotations.getOrDefault(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "false");
-        if (!existing.equals("true") && !existing.equals("false")) {
+        if (!List.of("true", "false", "any").contains(existing)) {
             throw invalid(
-                    policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "must be true or false, not '" + existing + "'");
+                    policy,
+                    PolicyObjects.ALLOW_EXISTING_VIOLATIONS,
+                    "must be true, false or any, not '" + existing + "'");
         }
-        if (existing.equals("true") && PolicyObjects.is(policy.object(), PolicyObjects.MUTATING)) {
+        if (!existing.equals("false") && PolicyObjects.is(policy.object(), PolicyObjects.MUTATING)) {
             throw invalid(policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "is only for validating policies");
         }
         List<Workload> workloads = workloads(policy, annotations.getOrDefault(PolicyObjects.POD_TEMPLATES, "false"));
         return new PolicyOptions(
-                workloads, existing.equals("true"), Lookups.of(policy), ImageSignatures.of(policy, verifier));
+                workloads,
+                !existing.equals("false"),
+                !existing.equals("any"),
+                Lookups.of(policy),
+                ImageSignatures.of(policy, verifier));
     }
 
     /**
