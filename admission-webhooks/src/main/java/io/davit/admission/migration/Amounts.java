@@ -24,6 +24,11 @@ final class Amounts {
                 && (QUANTITY.matcher(text).matches() || DURATION.matcher(text).matches());
     }
 
+    /** Returns false for a wildcard pattern with a character that no amount has. */
+    static boolean canMatch(Term pattern) {
+        return !(pattern.constantText() instanceof String text) || text.matches("[-+.0-9KMGTPEinumkesh*?]*");
+    }
+
     static String isQuantity(Term string) {
         return string.kind() == Kind.QUANTITY ? Cel.TRUE : is(string, QUANTITY, "isQuantity(" + string.cel() + ")");
     }

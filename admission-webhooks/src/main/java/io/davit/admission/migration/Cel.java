@@ -88,6 +88,13 @@ final class Cel {
                 : "!" + operand(term);
     }
 
+    /** Removes the operands of one conjunction from another. */
+    static String without(String conjunction, String known) {
+        List<String> rest = new ArrayList<>(CelSyntax.operands(conjunction, AND));
+        rest.removeAll(CelSyntax.operands(known, AND));
+        return all(rest);
+    }
+
     static String implies(String condition, String consequence) {
         return condition.equals(consequence) ? TRUE : any(not(condition), consequence);
     }
@@ -122,6 +129,11 @@ final class Cel {
     /** Returns an expression that fails unless the condition holds. CEL has no function that raises an error. */
     static String failingUnless(String condition, String value) {
         return conditional(condition, value, "{}['a field that the rule reads is missing']");
+    }
+
+    /** Returns a test that fails with a reason for the data on which it could differ from Kyverno's. */
+    static String unsupportedIf(String condition, String reason, String test) {
+        return conditional(condition, "{}[" + string(reason) + "] == true", test);
     }
 
     static String compare(String left, String operator, String right) {

@@ -96,12 +96,14 @@ record Condition(String valid, String holds) {
     private static Condition inOrder(List<Condition> conditions) {
         String valid = Cel.TRUE;
         for (Condition each : conditions.reversed()) {
-            List<String> rest = new ArrayList<>(CelSyntax.operands(valid, "&&"));
-            rest.removeAll(CelSyntax.operands(each.valid, "&&"));
-            valid = Cel.all(each.valid, Cel.implies(each.holds, Cel.all(rest)));
+            valid = Cel.all(each.valid, Cel.implies(each.holds, Cel.without(valid, each.valid)));
         }
         return new Condition(
                 valid, Cel.all(conditions.stream().map(Condition::holds).toList()));
+    }
+
+    Condition then(Condition next) {
+        return inOrder(List.of(this, next));
     }
 
     private Condition negated() {

@@ -29,7 +29,7 @@ final class ImageReferences {
                 + ".transformMap(field, containers, field in ['containers', 'initContainers', 'ephemeralContainers'],"
                 + " containers.transformMapEntry(i, container, {container.name: " + parts + "}))";
         Shape reference = Shape.of(Kind.MAP, part -> switch (part) {
-            case "registry", "path", "name" -> Shape.of(Kind.NAME).with(Shape.Presence.REQUIRED);
+            case "registry", "path", "name" -> Shape.of(Kind.LITERAL).with(Shape.Presence.REQUIRED);
             case "tag", "digest" -> Shape.of(Kind.LITERAL);
             default ->
                 throw new NotConvertibleException("the field '" + part + "' of the variable images is not supported");

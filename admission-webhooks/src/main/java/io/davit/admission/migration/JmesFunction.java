@@ -27,7 +27,7 @@ final class JmesFunction {
             case "length" ->
                 Term.of(Cel.call(next(Kind.STRING, Kind.LIST, Kind.MAP).cel(), "size"), Kind.NUMBER);
             case "contains" -> contains(next(Kind.STRING, Kind.LIST), nullable());
-            case "keys" -> Term.of(keys(next(Kind.MAP)), Shape.listOf(Shape.of(Kind.NAME)));
+            case "keys" -> keys(next(Kind.MAP));
             case "values" -> Loop.values(next(Kind.MAP));
             case "items" -> items(next(Kind.MAP), constant(), constant());
             case "label_match" -> labelMatch(next(Kind.MAP), next(Kind.MAP));
@@ -79,11 +79,15 @@ final class JmesFunction {
 
     private Term next(Kind... kinds) {
         Term argument = nullable().required();
-        if (Stream.of(kinds)
-                .allMatch(kind -> argument.ifKind(kind, _ -> Cel.TRUE).equals(Cel.FALSE))) {
+        String accepted = argument.test(
+                value -> Cel.any(Stream.of(kinds)
+                        .map(kind -> value.ifKind(kind, _ -> Cel.TRUE))
+                        .toList()),
+                Cel.FALSE);
+        if (accepted.equals(Cel.FALSE)) {
             throw unsupported("is not supported for the type of argument " + used.size());
         }
-        used.set(used.size() - 1, argument);
+        used.set(used.size() - 1, argument.validIf(accepted));
         return argument.assumed();
     }
 
@@ -110,8 +114,10 @@ final class JmesFunction {
         return new NotConvertibleException("the JMESPath function " + name + " " + why);
     }
 
-    private static String keys(Term map) {
-        return Cel.call(map.cel(), "map", "key", "key");
+    private static Term keys(Term map) {
+        return Term.of(
+                Cel.call(map.cel(), "map", "key", "key"),
+                Shape.listOf(Shape.of(map.shape().keys())));
     }
 
     /** Tests whether a list has a value. For the keys of a map, the map itself is tested. */
@@ -136,7 +142,7 @@ final class JmesFunction {
     }
 
     private static Term items(Term map, String key, String value) {
-        Loop loop = new Loop(sort(Term.of(keys(map), Shape.listOf(Shape.of(Kind.NAME)))));
+        Loop loop = new Loop(sort(keys(map)));
         Term entry = Term.map(List.of(
                 Map.entry(Term.constant(key), loop.element()),
                 Map.entry(Term.constant(value), map.field(loop.element()).assumed())));
@@ -200,10 +206,13 @@ final class JmesFunction {
 
     /** Returns the kind of a string that is derived from another one. */
     private static Kind partOf(Term text) {
-        return Wildcards.canOccurIn(text) ? Kind.STRING : Kind.LITERAL;
+        return text.kind() == Kind.STRING || text.kind() == Kind.ANY ? Kind.STRING : Kind.LITERAL;
     }
 
-    private static Term changeCase(Term text, String function) {
+    private Term changeCase(Term text, String function) {
+        if (partOf(text) == Kind.STRING) {
+            throw unsupported("is supported only for names and label values, because CEL changes only ASCII letters");
+        }
         return Term.of(Cel.call(text.cel(), function), partOf(text));
     }
 

@@ -106,21 +106,29 @@ final class JmesPath {
     }
 
     private Term term(JmespathExpression expression, @Nullable Term input) {
+        Term term = unchecked(expression, input);
+        term.shape()
+                .requireKnown("the JMESPath expression"
+                        + (expression instanceof FieldExpression field
+                                ? " at " + key(field.getName()).cel()
+                                : ""));
+        return term;
+    }
+
+    private Term unchecked(JmespathExpression expression, @Nullable Term input) {
         return switch (expression) {
             case FieldExpression field -> field(field.getName(), input);
             case CurrentExpression _ -> current(input);
-            case IndexExpression index -> current(input).element(String.valueOf(index.getIndex()));
+            case IndexExpression index -> current(input).narrowed(Kind.LIST).element(String.valueOf(index.getIndex()));
             case Subexpression path -> path(path, input);
             case FlattenExpression flatten ->
-                flatten(term(flatten.getExpression(), input).ignoringErrors());
+                flatten(term(flatten.getExpression(), input).ignoringErrors().narrowed(Kind.LIST));
             case ObjectProjectionExpression each
             when each.getRight() instanceof Subexpression ->
                 throw new NotConvertibleException("only one field can follow .* in a JMESPath expression");
             case ObjectProjectionExpression each -> {
-                Term map = term(each.getLeft(), input).ignoringErrors();
-                yield map.kind() == Kind.MAP || map.kind() == Kind.ANY
-                        ? project(Loop.values(map), null, each.getRight())
-                        : Term.NULL;
+                Term map = term(each.getLeft(), input).ignoringErrors().narrowed(Kind.MAP);
+                yield map.kind() == Kind.MAP ? project(Loop.values(map), null, each.getRight()) : Term.NULL;
             }
             case ProjectionExpression each -> project(operand(each.getLeft(), input), null, each.getRight());
             case FilterProjectionExpression each ->
@@ -174,15 +182,20 @@ final class JmesPath {
         if (literal != null) {
             return literal;
         }
-        if (input != null) {
-            return input.field(key(name));
-        }
         String variable = key(name).constantText();
+        // Policies often have "" or false where their authors meant a literal.
+        if (variable != null
+                && variable.matches("|true|false|null")
+                && (input == null || input.shape().field(variable).equals(Shape.UNDEFINED))) {
+            return Term.MISSING;
+        }
+        if (input != null) {
+            return input.narrowed(Kind.MAP).field(key(name));
+        }
         if (variable == null) {
             throw new NotConvertibleException("a variable that holds a JMESPath expression is not supported");
         }
-        // Policies often have "" or false where their authors meant a literal.
-        return variable.matches("|true|false|null") ? Term.MISSING : scope.variable(variable);
+        return scope.variable(variable);
     }
 
     private Term path(Subexpression path, @Nullable Term input) {
@@ -217,7 +230,7 @@ final class JmesPath {
                     .presentIf(list.present());
         }
         Kind element = list.shape().element().kind();
-        if (!canBeList(list.kind()) || !canBeList(element)) {
+        if (list.kind() != Kind.LIST || (element != Kind.LIST && element != Kind.ANY)) {
             return list;
         }
         Loop loop = new Loop(list);
@@ -228,12 +241,9 @@ final class JmesPath {
                 list.present());
     }
 
-    private static boolean canBeList(Kind kind) {
-        return kind == Kind.LIST || kind == Kind.ANY;
-    }
-
-    private Term project(Term list, @Nullable JmespathExpression filter, JmespathExpression projection) {
-        if (!canBeList(list.kind())) {
+    private Term project(Term input, @Nullable JmespathExpression filter, JmespathExpression projection) {
+        Term list = input.narrowed(Kind.LIST);
+        if (list.kind() != Kind.LIST) {
             return Term.NULL.validIf(list.valid());
         }
         Loop loop = new Loop(list);

@@ -1,6 +1,7 @@
 package io.davit.admission.migration;
 
 import io.davit.admission.manifest.Manifest;
+import io.davit.admission.migration.Shape.Kind;
 import io.davit.builtin.BuiltInKinds;
 import io.davit.kinds.ResourceDefinition;
 import io.davit.kinds.Subresource;
@@ -20,6 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class KindResolver {
 
     static final String ALL = "*";
+
+    private static final Shape SUBRESOURCE = Shape.of(Kind.MAP, _ -> Shape.UNKNOWN);
 
     private final List<Known> known = new ArrayList<>();
     private final Set<String> builtInGroups;
@@ -102,16 +105,16 @@ final class KindResolver {
                 JsonNode spec = each.object().path("spec");
                 Shape shape = spec.path("versions")
                         .valueStream()
-                        .map(version -> Shape.ofCustom(version.at("/schema/openAPIV3Schema")))
+                        .map(version -> SchemaShapes.ofCustom(version.at("/schema/openAPIV3Schema")))
                         .reduce(Shape::or)
-                        .orElseGet(KindResolver::unknownShape);
+                        .orElseGet(SchemaShapes::ofAnyResource);
                 known.add(new Known(
                         spec.path("group").asString(""),
                         ALL,
                         spec.at("/names/kind").asString(""),
                         spec.at("/names/plural").asString(""),
                         spec.path("scope").asString("").equals("Namespaced"),
-                        subresource -> subresource.matches("|status") ? shape : Shape.ANY));
+                        subresource -> subresource.matches("|status") ? shape : SUBRESOURCE));
             }
         }
     }
@@ -119,11 +122,11 @@ final class KindResolver {
     private static Shape builtInShape(ResourceDefinition definition, String name) {
         Subresource subresource = definition.subresource(name);
         StructType type = TypeTable.get().kind(subresource == null ? definition.kind() : subresource.kind());
-        return type == null || (subresource == null && !name.isEmpty()) ? Shape.ANY : Shape.ofBuiltIn(type);
+        return type == null || (subresource == null && !name.isEmpty()) ? SUBRESOURCE : SchemaShapes.ofBuiltIn(type);
     }
 
-    private static Shape unknownShape() {
-        return Shape.ofCustom(Json.object());
+    private Shape unknownShape(Target target) {
+        return isCustom(target) ? SchemaShapes.ofCustom(Json.object()) : SchemaShapes.ofAnyResource();
     }
 
     private Stream<Known> find(String group, String version, String resource) {
@@ -139,7 +142,7 @@ final class KindResolver {
         return find(target.group(), target.version(), target.resource())
                 .map(each -> each.shapes().apply(target.subresource()))
                 .reduce(Shape::or)
-                .orElseGet(() -> target.subresource().isEmpty() ? unknownShape() : Shape.ANY);
+                .orElseGet(() -> target.subresource().isEmpty() ? unknownShape(target) : SUBRESOURCE);
     }
 
     /** Returns whether a target matches only custom resources. */

@@ -50,7 +50,9 @@ final class KyvernoPolicies {
         draft.conditions(Fields.list(spec.path(WEBHOOK), CONDITIONS));
         if (match.targets().stream().anyMatch(Target::isPod) && allowsAutogen(spec)) {
             podTemplates(
-                    draft, controllers(Meta.of(source.object()).annotations().getOrDefault(AUTOGEN, "all")));
+                    draft,
+                    rule,
+                    controllers(Meta.of(source.object()).annotations().getOrDefault(AUTOGEN, "all")));
         }
         boolean ignoresErrors = spec.path(WEBHOOK)
                 .path("failurePolicy")
@@ -67,24 +69,39 @@ final class KyvernoPolicies {
         Scope scope = ContextEntries.addTo(new Scope(draft, kinds, match.targets(), operations, Map.of(), 0), rule);
         List<ObjectNode> bindings =
                 draft.mutates() ? List.of(draft.bind(List.of())) : bind(draft, spec, validate, match);
-        if (!ValidateRule.TYPES.contains(type)) {
-            draft.condition(
-                    PRECONDITIONS, Condition.of(rule.path(PRECONDITIONS), scope).orFailure());
+        Condition preconditions = Condition.of(rule.path(PRECONDITIONS), scope);
+        if (!ValidateRule.TYPES.contains(type) && !type.equals(MUTATE)) {
+            draft.condition(PRECONDITIONS, preconditions.orFailure());
         }
         switch (type) {
-            case MUTATE -> MutateRule.translate(rule.path(type), scope);
+            case MUTATE -> MutateRule.translate(rule.path(type), preconditions, scope);
             case CEL -> copyCel(rule, draft, bindings);
             case VerifyImagesRule.FIELD -> VerifyImagesRule.translate(Fields.list(rule, type), scope);
             case POD_SECURITY -> PodSecurityRule.translate(validate.path(type), draft);
-            default -> ValidateRule.translate(rule, scope, ignoresErrors);
+            default -> ValidateRule.translate(rule, preconditions, scope, ignoresErrors);
         }
         if (type.equals(POD_SECURITY) || ValidateRule.TYPES.contains(type)) {
-            // A rule that compares with the old object says nothing about whether that one was in violation.
-            boolean allowed = validate.path("allowExistingViolations").asBoolean(true)
-                    && !rule.toString().contains("oldObject");
-            draft.annotate(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, String.valueOf(allowed));
+            draft.annotate(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, existingViolations(rule, scope));
         }
         return draft;
+    }
+
+    /** Kyverno admits an update if creating the old object would fail too, with whatever message. */
+    private static String existingViolations(JsonNode rule, Scope scope) {
+        JsonNode validate = rule.path("validate");
+        if (!validate.path("allowExistingViolations").asBoolean(true)
+                || !scope.operations().contains("CREATE")
+                || !Condition.allow(validate.at("/deny/conditions"), "CREATE")) {
+            return "false";
+        }
+        if (rule.toString().contains("oldObject")) {
+            throw new NotConvertibleException(
+                    "it reads request.oldObject, so existing violations cannot be recognized; match only UPDATE, or set allowExistingViolations: false");
+        }
+        return !validate.has(POD_SECURITY)
+                        && scope.draft().spec().at("/validations/0").has("messageExpression")
+                ? "any"
+                : "true";
     }
 
     /** Returns the field that says what a rule does. */
@@ -219,15 +236,21 @@ final class KyvernoPolicies {
         };
     }
 
-    private static void podTemplates(PolicyDraft draft, String controllers) {
+    private static void podTemplates(PolicyDraft draft, JsonNode original, String controllers) {
         if (controllers.isEmpty()) {
             return;
         }
         draft.annotate(PolicyObjects.POD_TEMPLATES, controllers);
-        if (draft.constraints().findValues("operations").stream()
+        List<String> operations = draft.constraints().findValues("operations").stream()
                 .flatMap(JsonNode::valueStream)
-                .noneMatch(each -> Set.of("CREATE", "*").contains(each.asString("")))) {
-            draft.note("does not apply to pod controllers, because it does not match the creation of pods");
+                .map(each -> each.asString(""))
+                .toList();
+        String text = original.toString();
+        if (!(operations.contains("CREATE") || operations.contains("*"))
+                || (operations.contains(Scope.DELETE) && text.contains(Scope.DELETE))
+                || text.contains("oldObject")) {
+            throw new NotConvertibleException(
+                    "autogen applies it to updates or deletions of pod controllers, but Davit checks a template as a new pod; turn autogen off, and write a rule for the controllers");
         }
     }
 
@@ -344,12 +367,18 @@ final class KyvernoPolicies {
             draft.validations(Fields.list(spec, "validations"), "");
         }
         if (spec.at("/evaluation/mutateExisting/enabled").asBoolean(false)) {
-            draft.note("mutateExisting is not supported: existing objects change only when they are next written");
+            throw new NotConvertibleException(
+                    "with mutateExisting, it changes existing objects; turn that off, or write an operator instead");
+        }
+        if (spec.path("reinvocationPolicy").asString("").equals("IfNeeded")) {
+            throw new NotConvertibleException(
+                    "with reinvocationPolicy: IfNeeded, it would also run again after Davit's other policies; remove the field, and set it in the result to accept that");
         }
         if (matchesOnlyPods(spec.path("matchConstraints"))) {
             JsonNode named = spec.at("/autogen/podControllers");
             podTemplates(
                     draft,
+                    spec,
                     named.hasNonNull("controllers")
                             ? String.join(",", Fields.strings(named, "controllers"))
                             : CONTROLLERS);

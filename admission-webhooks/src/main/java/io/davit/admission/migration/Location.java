@@ -22,6 +22,9 @@ record Location(Term value, List<Term> pointer, String region) {
     Location field(Term name) {
         String text = name.constantText();
         Term child = value.field(name);
+        if (value.kind() == Kind.ANY) {
+            value.shape().requireKnown("the patch at " + path());
+        }
         Term segment = text == null
                 ? Term.of("jsonpatch.escapeKey(" + name.cel() + ")", Kind.NAME)
                 : Term.constant(text.replace("~", "~0").replace("/", "~1"));

@@ -49,7 +49,8 @@ final class Loop {
     }
 
     static Loop overKeys(Term map) {
-        return new Loop(Term.of(map.orElse("{}"), Shape.listOf(Shape.of(Kind.NAME))));
+        return new Loop(
+                Term.of(map.orElse("{}"), Shape.listOf(Shape.of(map.shape().keys()))));
     }
 
     /** Returns the values of a map, sorted by key if the map is a lookup. */
@@ -64,7 +65,7 @@ final class Loop {
     static Term asList(Term value) {
         return switch (value.kind()) {
             case LIST -> value;
-            case ANY -> Term.projection("[" + value.orElse("dyn([])") + "].flatten(1)", Shape.ANY, value.present());
+            case ANY -> Term.projection("[" + value.orElse("dyn([])") + "].flatten(1)", Shape.UNKNOWN, value.present());
             default -> Term.list(List.of(value.assumed())).presentIf(value.present());
         };
     }

@@ -28,7 +28,7 @@ final class MutateRule {
 
     private MutateRule() {}
 
-    static void translate(JsonNode mutate, Scope scope) {
+    static void translate(JsonNode mutate, Condition preconditions, Scope scope) {
         if (Fields.isSet(mutate.path("targets"))) {
             throw new NotConvertibleException(
                     "with mutate.targets, it changes existing objects; write an operator instead");
@@ -36,10 +36,13 @@ final class MutateRule {
         Fields.allowOnly(mutate, "mutate", MERGE, JSON_PATCH, FOREACH, "mutateExistingOnPolicyUpdate");
         PolicyDraft draft = scope.draft();
         draft.spec().put("reinvocationPolicy", "Never");
+        Condition applies = preconditions.then(substitution(mutate, scope));
+        draft.condition(PRECONDITIONS, applies.orFailure());
         switch (Fields.oneOf(mutate, TYPES)) {
             case MERGE -> {
                 StrategicMerge.Result result = new StrategicMerge(scope, null).translate(mutate.path(MERGE));
-                draft.condition("anchors", result.condition());
+                // A false condition would outweigh the error of the preconditions.
+                draft.condition("anchors", Cel.implies(applies.valid(), result.condition()));
                 add(result.patches(), draft);
             }
             case JSON_PATCH -> add(new JsonPatches(scope, null).translate(mutate.path(JSON_PATCH)), draft);
@@ -73,6 +76,12 @@ final class MutateRule {
         add(pending, draft);
     }
 
+    /** Kyverno substitutes all variables first, also in the parts of a patch that anchors then skip. */
+    private static Condition substitution(JsonNode owner, Scope scope) {
+        JsonNode patch = owner.path(MERGE);
+        return new Condition(Anchor.occursIn(patch) ? Template.canSubstitute(patch, scope) : Cel.TRUE, Cel.TRUE);
+    }
+
     private static boolean dependsOn(String expression, List<Patch> patches) {
         return patches.stream().anyMatch(each -> CelSyntax.mentions(expression, each.region()));
     }
@@ -102,7 +111,9 @@ final class MutateRule {
                 .equals("Descending");
         String selected = Cel.all(
                 loop.element().present(),
-                Condition.of(declaration.path(PRECONDITIONS), scope).orFailure());
+                Condition.of(declaration.path(PRECONDITIONS), scope)
+                        .then(substitution(declaration, scope))
+                        .orFailure());
         Iteration iteration = new Iteration(loop, selected, descending);
         List<Patch> patches;
         if (type.equals(MERGE)) {

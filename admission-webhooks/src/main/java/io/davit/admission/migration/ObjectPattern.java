@@ -60,6 +60,19 @@ final class ObjectPattern {
         return match(value, pattern, "", Match.FAIL);
     }
 
+    /** A null fails a map or a list, and is zero to a scalar. */
+    private Match ofNull(JsonNode pattern) {
+        return pattern.isContainer() ? Match.FAIL : Match.of(ScalarPattern.test(Term.NULL, pattern, template));
+    }
+
+    /** An anchor tells a null value from a missing key. */
+    private Match ifExists(Term value, String exists, JsonNode pattern, String path, Match otherwise) {
+        return exists.equals(value.present())
+                ? match(value, pattern, path, otherwise)
+                : match(value.assumed().presentIf(value.cel() + " != null"), pattern, path, ofNull(pattern))
+                        .onlyIf(exists, otherwise);
+    }
+
     private Match match(Term value, JsonNode pattern, String path, Match ifAbsent) {
         if (value.present().equals(Cel.FALSE)) {
             return ifAbsent;
@@ -67,7 +80,18 @@ final class ObjectPattern {
         if (!pattern.isContainer()) {
             return Match.of(value.test(each -> ScalarPattern.test(each, pattern, template), ifAbsent.passed));
         }
-        if (value.kind() != Kind.ANY && value.kind() != (pattern.isArray() ? Kind.LIST : Kind.MAP)) {
+        Kind kind = pattern.isArray() ? Kind.LIST : Kind.MAP;
+        if (value.kind() == Kind.ANY) {
+            Term typed = value.assumed().narrowed(kind);
+            // The test of the type also excludes null.
+            String present = ifAbsent.equals(Match.FAIL)
+                    ? Cel.without(value.present(), value.cel() + " != null")
+                    : value.present();
+            return match(typed.assumed(), pattern, path, Match.FAIL)
+                    .onlyIf(typed.present(), Match.FAIL)
+                    .onlyIf(present, ifAbsent);
+        }
+        if (value.kind() != kind) {
             return Match.FAIL.onlyIf(value.present(), ifAbsent);
         }
         Function<Term, Match> content = each -> pattern.isArray() ? list(each, pattern) : map(each, pattern, path);
@@ -85,6 +109,9 @@ final class ObjectPattern {
         if (list.present().equals(Cel.FALSE)) {
             return Match.PASS;
         }
+        if (!pattern.path(0).isContainer()) {
+            return Match.of(ScalarPattern.test(list, pattern.path(0), template));
+        }
         Loop loop = new Loop(list);
         Match element = match(loop.element(), pattern.path(0));
         String admitted = loop.all(element.admitted);
@@ -100,9 +127,14 @@ final class ObjectPattern {
                 .map(key -> {
                     Anchor anchor = Anchor.of(template.mask(key));
                     Term name = template.term(anchor.field()).text();
-                    return hasWildcardKeys && Wildcards.canOccurIn(name)
-                            ? wildcardField(map, name, anchor, pattern.path(key))
-                            : field(map.field(name), anchor, pattern.path(key), path + "/" + anchor.field());
+                    Term value = map.field(name);
+                    String exists =
+                            value.shape().presence() == Shape.Presence.NULLABLE ? map.has(name) : value.present();
+                    if (hasWildcardKeys && Wildcards.canOccurIn(name)) {
+
+                        return wildcardField(map, name, anchor, pattern.path(key));
+                    }
+                    return field(value, exists, anchor, pattern.path(key), path + "/" + anchor.field());
                 })
                 .reduce(Match.PASS, (rest, first) -> first.then(rest));
     }
@@ -125,31 +157,26 @@ final class ObjectPattern {
         return anchors;
     }
 
-    private Match field(Term value, Anchor anchor, JsonNode pattern, String path) {
+    private Match field(Term value, String exists, Anchor anchor, JsonNode pattern, String path) {
         return switch (anchor.type()) {
             case NONE ->
                 pattern.asString("").equals("*")
                         ? Match.of(value.present())
-                        : match(
-                                value,
-                                pattern,
-                                path,
-                                pattern.isContainer()
-                                        ? Match.FAIL
-                                        : Match.of(ScalarPattern.test(Term.NULL, pattern, template)));
-            case EQUALITY -> match(value, pattern, path, Match.PASS);
-            case NEGATION -> Match.of(Cel.not(value.present()));
-            case CONDITIONAL -> Match.skippedUnless(match(value, pattern, path, Match.FAIL).passed);
-            case GLOBAL -> Match.skippedUnless(match(value, pattern, path, Match.PASS).passed);
+                        : match(value, pattern, path, ofNull(pattern));
+            case EQUALITY -> ifExists(value, exists, pattern, path, Match.PASS);
+            case NEGATION -> Match.of(Cel.not(exists));
+            case CONDITIONAL -> Match.skippedUnless(ifExists(value, exists, pattern, path, Match.FAIL).passed);
+            case GLOBAL -> Match.skippedUnless(ifExists(value, exists, pattern, path, Match.PASS).passed);
             case EXISTENCE -> {
                 if (!pattern.isArray() || !pattern.valueStream().allMatch(JsonNode::isObject)) {
                     throw new NotConvertibleException("^(" + anchor.field() + ") must be a list of objects");
                 }
-                yield Match.of(value.test(
+                Term elements = value.narrowed(Kind.LIST);
+                yield Match.of(elements.test(
                         list -> Cel.all(pattern.valueStream()
                                 .map(each -> Loop.anyOf(list, element -> match(element, each).passed))
                                 .toList()),
-                        Cel.TRUE));
+                        exists.equals(elements.present()) ? Cel.TRUE : Cel.not(exists)));
             }
             case ADD_IF_ABSENT ->
                 throw new NotConvertibleException("+(" + anchor.field() + ") is not valid in a pattern");
@@ -158,10 +185,13 @@ final class ObjectPattern {
 
     /** Kyverno tests one matching key at random. This tests all of them, and has the strictest of those results. */
     private Match wildcardField(Term map, Term name, Anchor anchor, JsonNode pattern) {
+        if (map.kind() == Kind.MAP) {
+            map.shape().element().requireKnown("the key " + anchor.field());
+        }
         Loop keys = Loop.overKeys(map);
         String selected = Wildcards.matches(keys.element(), name);
-        Match each = field(map.assumed().field(keys.element()).assumed(), anchor, pattern, "");
-        Match none = field(Term.MISSING, anchor, pattern, "");
+        Match each = field(map.assumed().field(keys.element()).assumed(), Cel.TRUE, anchor, pattern, "");
+        Match none = field(Term.MISSING, Cel.FALSE, anchor, pattern, "");
         if (anchor.type() == Anchor.Type.CONDITIONAL || anchor.type() == Anchor.Type.GLOBAL) {
             return Match.skippedUnless(Cel.any(
                     keys.exists(Cel.all(selected, each.passed)), Cel.all(none.passed, Cel.not(keys.exists(selected)))));

@@ -60,7 +60,7 @@ final class Operators {
     }
 
     private static String equalStrings(Term key, Term value) {
-        if (key.kind() == Kind.NAME) {
+        if (key.kind() == Kind.NAME || !Amounts.canMatch(value)) {
             return Wildcards.matches(key, value);
         }
         return Cel.choose(

@@ -20,6 +20,12 @@ final class ScalarPattern {
     private static final Pattern RANGE = Pattern.compile(BOUND + "(!?)-" + BOUND);
     private static final Pattern OPERATOR = Pattern.compile("(?s)(?=..)([<>]=?|!)(.*)");
 
+    /** Text that only the same string matches. */
+    private static final Pattern WORD = Pattern.compile("(?!true$|false$)[A-Za-z][\\w./:-]*");
+
+    /** A regular expression for the generated CEL. */
+    static final String ANY_RANGE = "^[-+]?[0-9.]+[A-Za-z]*-[-+]?[0-9.]+[A-Za-z]*$";
+
     private ScalarPattern() {}
 
     static boolean isRange(String pattern) {
@@ -43,7 +49,33 @@ final class ScalarPattern {
         } else {
             test = each -> typed(each, Term.constant(pattern));
         }
-        return value.kind() == Kind.NULL ? test.apply(value) : Loop.allOf(Loop.asList(value), test);
+        if (value.kind() == Kind.NULL) {
+            return test.apply(value);
+        }
+        if (value.kind() == Kind.ANY && WORD.matcher(pattern.asString("")).matches()) {
+            return Loop.allOf(Loop.asList(value), each -> Cel.in(each.cel(), List.of(pattern.asString())));
+        }
+        if (pattern.isString() && dependsOnNumberFormat(pattern.asString())) {
+            value.shape().requireKnown("the pattern " + pattern);
+        }
+        return Loop.allOf(
+                Loop.asList(value),
+                element -> element.test(each -> onlyScalars(each, test.apply(each)), test.apply(Term.NULL)));
+    }
+
+    /** Kyverno formats integers and floating-point numbers differently before it applies wildcards or parses a duration. */
+    private static boolean dependsOnNumberFormat(String pattern) {
+        return Stream.of(pattern.split("[|&!<>= ]", -1))
+                .anyMatch(each -> each.matches(".*\\d([num]?s|h)")
+                        || (Wildcards.occurIn(each)
+                                && each.matches("[-+.0-9Ee*?]+")
+                                && !each.matches("\\*|\\?\\*|\\*\\?")));
+    }
+
+    /** A map or a list fails every test, also a negated one. */
+    private static String onlyScalars(Term value, String test) {
+        return Cel.all(
+                Cel.not(value.ifKind(Kind.MAP, _ -> Cel.TRUE)), Cel.not(value.ifKind(Kind.LIST, _ -> Cel.TRUE)), test);
     }
 
     private static void requireLiteral(Term variable, JsonNode pattern) {
@@ -115,8 +147,9 @@ final class ScalarPattern {
                     ? Cel.all(compare(value, ">=", low), compare(value, "<=", high))
                     : Cel.any(compare(value, "<", low), compare(value, ">", high));
         }
-        if (pattern.matches("(__variable\\d+__|\\d+)!?-(__variable\\d+__|\\d+)")
-                && operands.apply(pattern).kind() != Kind.NAME) {
+        if (pattern.matches("[\\w.+-]+!-[\\w.+-]+")
+                || (pattern.matches("(__variable\\d+__|\\d+)-(__variable\\d+__|\\d+)")
+                        && operands.apply(pattern).cel().contains("string("))) {
             throw new NotConvertibleException("a range with variables is not supported; use >= and <=");
         }
         Matcher operator = OPERATOR.matcher(pattern);
@@ -125,7 +158,20 @@ final class ScalarPattern {
                         value,
                         operator.group(1).replace("!", "!="),
                         operands.apply(operator.group(2).strip()))
-                : compare(value, "==", operands.apply(pattern));
+                : equal(value, operands.apply(pattern));
+    }
+
+    /** A name or a label value such as {@code 1-5} would be a range to Kyverno. */
+    private static String equal(Term value, Term operand) {
+        if (operand.value() != null || operand.kind() != Kind.LITERAL) {
+            return compare(value, "==", operand);
+        }
+        return Cel.any(
+                compare(value.kind() == Kind.NULL ? Term.constant("0") : value, "==", operand),
+                Cel.unsupportedIf(
+                        Cel.call(operand.cel(), "matches", Cel.string(ANY_RANGE)),
+                        "a variable holds a range",
+                        Cel.FALSE));
     }
 
     /** Kyverno tries durations, then quantities, then text. As an amount, a missing value is zero. */

@@ -31,6 +31,9 @@ record Scope(
     Term object() {
         Shape shape = Shape.union(targets.stream().map(kinds::shape));
         Shape metadata = shape.field("metadata");
+        if (metadata.kind() != Kind.MAP) {
+            return Term.of("object", shape);
+        }
         if (!draft.mutates()) {
             // The API server generates a name between mutation and validation.
             metadata = metadata.requiring("name");
@@ -55,8 +58,12 @@ record Scope(
                 object().named("oldObject")
                         .presentIf(Set.of("UPDATE", DELETE).containsAll(operations) ? Cel.TRUE : "oldObject != null");
             case OPERATION -> Term.of(name, Kind.NAME);
-            case NAMESPACE -> isNamespaced() ? Term.of(name, Kind.NAME) : request.field("namespace");
-            case "request.name", "request.subResource", "request.requestSubResource" ->
+            case NAMESPACE -> isNamespaced() ? Term.of(name, Kind.LITERAL) : requestField("namespace", Kind.LITERAL);
+            case "request.name" ->
+                requestField(
+                        "name",
+                        Wildcards.canOccurIn(object().field("metadata").field("name")) ? Kind.STRING : Kind.LITERAL);
+            case "request.subResource", "request.requestSubResource" ->
                 request.field(name.substring(name.indexOf('.') + 1));
             case "request.kind", "request.resource", "request.requestKind", "request.requestResource" ->
                 request.named(name);
@@ -64,9 +71,9 @@ record Scope(
             case "request.userInfo" ->
                 Term.of(
                         name,
-                        request.shape()
+                        Shape.of(Kind.MAP, _ -> Shape.of(Kind.STRING))
                                 .requiring("username")
-                                .withField("groups", Shape.listOf(Shape.of(Kind.NAME)))
+                                .withField("groups", Shape.listOf(Shape.of(Kind.STRING)))
                                 .withField("extra", Shape.of(Kind.MAP, _ -> Shape.listOf(Shape.of(Kind.STRING)))));
             case "serviceAccountName", "serviceAccountNamespace" ->
                 Term.of(
@@ -75,12 +82,16 @@ record Scope(
                                         name,
                                         KyvernoLibraries.serviceAccount(
                                                 "request.userInfo.username", name.endsWith("Name"))),
-                        Kind.NAME);
+                        Kind.LITERAL);
             case "request.roles", "request.clusterRoles" ->
                 UserRoles.variable(name.substring(name.indexOf('.') + 1), draft, kinds);
             case "images" -> ImageReferences.variable(this);
             default -> throw new NotConvertibleException("the variable " + name + " is not defined or not supported");
         };
+    }
+
+    private static Term requestField(String name, Kind kind) {
+        return Term.of("request", Shape.of(Kind.MAP, _ -> Shape.of(kind))).field(name);
     }
 
     /** Between double braces, and only there, {@code request.object} is the old object of a deletion. */

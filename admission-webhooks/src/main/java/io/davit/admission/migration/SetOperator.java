@@ -19,6 +19,10 @@ enum SetOperator {
     ANY_NOT_IN(true, true),
     ALL_NOT_IN(false, true);
 
+    private static final String PLAIN_ARRAY = "^\\s*\\[\\s*(\"[^\"\\\\]*\"\\s*(,\\s*\"[^\"\\\\]*\"\\s*)*)?]\\s*$";
+    private static final String JSON_SCALAR = "^\\s*(true|false|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?)\\s*$";
+    private static final String OTHER_JSON = "^\\s*([\"{\\[]|null\\s*$)";
+
     private final boolean everyKey;
     private final boolean negated;
 
@@ -32,7 +36,11 @@ enum SetOperator {
         if (key.kind() == Kind.MAP) {
             return Cel.FALSE;
         }
-        if (value.kind() == Kind.NUMBER || value.kind() == Kind.BOOL) {
+        if (key.kind() == Kind.ANY) {
+            throw new NotConvertibleException(
+                    "the key of a set operator has several possible types; give it a default of its own type");
+        }
+        if (!value.kind().isString() && !value.kind().isContainer()) {
             throw new NotConvertibleException("the value of a set operator must be a list or a string");
         }
         return Cel.any(
@@ -99,12 +107,7 @@ enum SetOperator {
     private String inString(Term key, Term value) {
         String text = value.constantText();
         if (text == null) {
-            String isArray =
-                    value.kind() == Kind.STRING ? Cel.call(value.cel(), "trim") + ".startsWith('[')" : Cel.FALSE;
-            Term parsed = Term.of(
-                    Cel.call(value.cel(), "findAll", "'\"[^\"]*\"'") + ".map(quoted, quoted.replace('\"', ''))",
-                    Shape.listOf(Shape.of(Kind.STRING)));
-            return Cel.choose(isArray, inArray(key, parsed), inSingle(key, value));
+            return value.kind() == Kind.NAME ? inSingle(key, value) : inVariable(key, value);
         }
         if (ScalarPattern.isRange(text)) {
             return key.kind() == Kind.LIST && negated
@@ -125,6 +128,30 @@ enum SetOperator {
         }
         throw new NotConvertibleException(
                 "the value '" + text + "' of a set operator is JSON, but not an array of strings");
+    }
+
+    /** CEL cannot parse JSON or ranges in general, so the forms that are not handled are errors. */
+    private String inVariable(Term key, Term value) {
+        // JSON that is not an array makes every operator false, unless it equals the only key of a positive one.
+        String inScalar = negated
+                ? Cel.FALSE
+                : Cel.all(
+                        key.kind() == Kind.LIST ? Cel.call(key.cel(), "size") + " == 1" : Cel.TRUE,
+                        inSingle(key, value));
+        String single = Cel.unsupportedIf(
+                matches(value, OTHER_JSON + "|" + ScalarPattern.ANY_RANGE),
+                "a variable holds a range, or JSON other than an array of strings without escapes",
+                Cel.choose(matches(value, JSON_SCALAR), inScalar, inSingle(key, value)));
+        Term parsed = Term.of(
+                Cel.call(value.cel(), "findAll", "'\"[^\"]*\"'") + ".map(quoted, quoted.replace('\"', ''))",
+                Shape.listOf(Shape.of(Kind.STRING)));
+        return value.kind() == Kind.STRING
+                ? Cel.choose(matches(value, PLAIN_ARRAY), inArray(key, parsed), single)
+                : single;
+    }
+
+    private static String matches(Term text, String regex) {
+        return Cel.call(text.cel(), "matches", Cel.string(regex));
     }
 
     private String inArray(Term key, Term array) {

@@ -1,39 +1,32 @@
 package io.davit.admission.migration;
 
-import io.davit.kinds.type.Field;
-import io.davit.kinds.type.GoType;
-import io.davit.kinds.type.StructType;
-import io.davit.kinds.type.TypeTable;
 import io.davit.model.json.Json;
-import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
  * What is known about a value before a policy runs. Kyverno's operators depend on the types of their operands, so the
  * more is known, the fewer cases the CEL needs.
  *
+ * @param keys the kind of the keys of a map
  * @param children returns the shape of a field by its name, or of any element or map value for the empty string
  * @param facts the OpenAPI attributes of a built-in field
  */
-record Shape(Kind kind, Presence presence, Function<String, Shape> children, JsonNode facts) {
+record Shape(Kind kind, Presence presence, Kind keys, Function<String, Shape> children, JsonNode facts) {
 
-    static final Shape ANY = of(Kind.ANY);
+    /** A value without a schema, which can be null or of any type. */
+    static final Shape UNKNOWN = of(Kind.ANY, _ -> Shape.UNKNOWN).with(Presence.NULLABLE);
 
-    private static final Pattern NAME_FIELD =
-            Pattern.compile("name|namespace|kind|apiVersion|uid|image|add|drop|.*Name");
-    private static final Set<String> LABEL_FIELDS = Set.of("labels", "matchLabels", "nodeSelector", "selector");
+    /** A field that its parent's type lacks. It is unknown, unless another possible parent has it. */
+    static final Shape UNDEFINED = of(Kind.ANY).with(Presence.NULLABLE);
 
     /** The JSON types, with the strings subdivided. */
     enum Kind {
         STRING,
-        /** A string without wildcards, such as a label value. */
+        /** An ASCII string without wildcards, such as a name or a label value. */
         LITERAL,
-        /** A string that has no wildcards and is not an amount. */
+        /** A string that has no wildcards and is not an amount, such as a value of an enum. */
         NAME,
         QUANTITY,
         INT_OR_STRING,
@@ -66,16 +59,16 @@ record Shape(Kind kind, Presence presence, Function<String, Shape> children, Jso
     enum Presence {
         REQUIRED,
         OPTIONAL,
-        /** The value is serialized as null if it is not set. */
+        /** The value can be null as well as missing. */
         NULLABLE
     }
 
     static Shape of(Kind kind) {
-        return of(kind, _ -> of(Kind.ANY));
+        return of(kind, _ -> UNDEFINED);
     }
 
     static Shape of(Kind kind, Function<String, Shape> children) {
-        return new Shape(kind, Presence.OPTIONAL, children, Json.object());
+        return new Shape(kind, Presence.OPTIONAL, Kind.STRING, children, Json.object());
     }
 
     static Shape listOf(Shape element) {
@@ -86,86 +79,17 @@ record Shape(Kind kind, Presence presence, Function<String, Shape> children, Jso
         return shapes.reduce(Shape::or).orElseGet(() -> of(Kind.NULL));
     }
 
-    static Shape ofBuiltIn(StructType type) {
-        Shape shape = ofType(type, "");
-        for (String name : List.of("metadata", "spec")) {
-            Field field = type.field(name);
-            if (field != null && field.isAlwaysWritten()) {
-                shape = shape.requiring(name);
-            }
+    /** Rejects an operation whose result in Kyverno depends on a type that no schema gives. */
+    void requireKnown(String subject) {
+        if (kind == Kind.LIST) {
+            element().requireKnown(subject);
+        } else if (kind == Kind.ANY && presence == Presence.NULLABLE) {
+            throw new NotConvertibleException(
+                    subject
+                            + (equals(UNDEFINED)
+                                    ? " uses a field that is not in the schema"
+                                    : " depends on the type of a field; match specific kinds, and add CRDs that declare it to the files"));
         }
-        return shape.requiring("kind").requiring("apiVersion");
-    }
-
-    /** Returns the shape of a custom resource, whose OpenAPI schema may be missing. */
-    static Shape ofCustom(JsonNode schema) {
-        Shape name = of(Kind.NAME).with(Presence.REQUIRED);
-        return of(Kind.MAP, ofSchema(schema).children)
-                .withField(
-                        "metadata",
-                        ofType(TypeTable.get().meta("ObjectMeta"), "").with(Presence.REQUIRED))
-                .withField("kind", name)
-                .withField("apiVersion", name);
-    }
-
-    private static Shape ofSchema(JsonNode schema) {
-        Shape shape = switch (schema.path("type").asString("")) {
-            case "string" -> of(Kind.STRING);
-            case "integer", "number" -> of(Kind.NUMBER);
-            case "boolean" -> of(Kind.BOOL);
-            case "array" -> listOf(ofSchema(schema.path("items")));
-            case "object" ->
-                of(
-                        Kind.MAP,
-                        name -> ofSchema(
-                                schema.has("properties")
-                                        ? schema.path("properties").path(name)
-                                        : schema.path("additionalProperties")));
-            default -> ANY;
-        };
-        return schema.path("nullable").asBoolean(false) ? shape.with(Presence.NULLABLE) : shape;
-    }
-
-    private static Shape ofType(GoType type, String name) {
-        return switch (type) {
-            case GoType.Pointer pointer -> ofType(pointer.target(), name);
-            case GoType.ListOf list -> listOf(ofType(list.element(), name));
-            case GoType.MapOf map ->
-                of(Kind.MAP, _ -> LABEL_FIELDS.contains(name) ? of(Kind.LITERAL) : ofType(map.value(), ""));
-            case StructType struct -> of(Kind.MAP, field -> ofField(struct.field(field)));
-            case GoType.Bytes _ -> of(Kind.LITERAL);
-            case GoType.Any _ -> ANY;
-            case GoType.Basic basic ->
-                of(
-                        switch (basic.primitive()) {
-                            case BOOL -> Kind.BOOL;
-                            case STRING -> NAME_FIELD.matcher(name).matches() ? Kind.NAME : Kind.STRING;
-                            case INT32, INT64, FLOAT64 -> Kind.NUMBER;
-                        });
-            case GoType.Custom custom ->
-                of(
-                        switch (custom.form()) {
-                            case QUANTITY -> Kind.QUANTITY;
-                            case INT_OR_STRING -> Kind.INT_OR_STRING;
-                            default -> Kind.ANY;
-                        });
-        };
-    }
-
-    private static Shape ofField(@Nullable Field field) {
-        if (field == null) {
-            return ANY;
-        }
-        Shape shape = ofType(field.type(), field.name());
-        Presence presence = Presence.OPTIONAL;
-        if (field.isAlwaysWritten() && field.required()) {
-            presence = Presence.REQUIRED;
-        } else if (field.isAlwaysWritten() && (field.pointer() || shape.kind == Kind.LIST)) {
-            presence = Presence.NULLABLE;
-        }
-        boolean enumerated = shape.kind.isString()
-                && (field.facts().has("enum") || field.facts().has("enum3"));
-        return new Shape(enumerated ? Kind.NAME : shape.kind, presence, shape.children, field.facts());
     }
 
     Shape field(String name) {
@@ -177,11 +101,15 @@ record Shape(Kind kind, Presence presence, Function<String, Shape> children, Jso
     }
 
     Shape with(Presence other) {
-        return new Shape(kind, other, children, facts);
+        return new Shape(kind, other, keys, children, facts);
+    }
+
+    Shape withKeys(Kind other) {
+        return new Shape(kind, presence, other, children, facts);
     }
 
     Shape withField(String name, Shape shape) {
-        return new Shape(kind, presence, each -> each.equals(name) ? shape : field(each), facts);
+        return new Shape(kind, presence, keys, each -> each.equals(name) ? shape : field(each), facts);
     }
 
     Shape requiring(String name) {
@@ -190,13 +118,22 @@ record Shape(Kind kind, Presence presence, Function<String, Shape> children, Jso
 
     /** Returns what holds for a value of either shape. */
     Shape or(Shape other) {
-        if (kind == Kind.NULL || other.kind == Kind.NULL) {
-            return kind == Kind.NULL ? other : this;
+        if (kind == Kind.NULL || (equals(UNDEFINED) && other.kind != Kind.NULL)) {
+            return other.optional();
+        }
+        if (other.kind == Kind.NULL || other.equals(UNDEFINED)) {
+            return optional();
         }
         return new Shape(
                 kind.or(other.kind),
                 presence.compareTo(other.presence) > 0 ? presence : other.presence,
+                keys.or(other.keys),
                 name -> field(name).or(other.field(name)),
                 facts.isEmpty() ? other.facts : facts);
+    }
+
+    /** Returns the shape for a parent that can also be of a type without this field. */
+    private Shape optional() {
+        return presence == Presence.REQUIRED ? with(Presence.OPTIONAL) : this;
     }
 }

@@ -62,6 +62,11 @@ final class StrategicMerge {
     private Result field(Location map, String key, JsonNode patch) {
         Anchor anchor = Anchor.of(template.mask(key));
         Location target = map.field(name(anchor));
+        if (anchor.type() != Anchor.Type.NONE && target.value().shape().presence() == Shape.Presence.NULLABLE) {
+            target.value().shape().requireKnown("the anchor " + key);
+            throw new NotConvertibleException(
+                    "the anchor " + key + " is on a field that can be null; use preconditions");
+        }
         return switch (anchor.type()) {
             case NONE ->
                 patch.isObject() ? map(target, patch) : patch.isArray() ? list(target, patch) : scalar(target, patch);
@@ -72,6 +77,9 @@ final class StrategicMerge {
                         .onlyIf(Cel.all(Cel.not(target.value().present()), value.present())));
             }
             case CONDITIONAL, GLOBAL -> {
+                if (key.equals(NAME_ANCHOR) && isElementName(patch) && !Wildcards.canOccurIn(literal(patch))) {
+                    yield new Result(JmesPath.equal(target.value(), literal(patch)), List.of());
+                }
                 if (patch.isContainer() && hasValues(patch)) {
                     throw new NotConvertibleException(
                             "the anchor " + key + " has fields that are both a condition and a patch");
@@ -322,8 +330,7 @@ final class StrategicMerge {
     /** Kyverno resolves the inner anchors of an entry for the first element that it visits, and reuses that result. */
     private void requireOneDecision(ObjectNode entry) {
         Term name = Template.of(entry.path(NAME_ANCHOR), scope);
-        boolean single =
-                name.kind() == Kind.NAME && !(name.constantText() instanceof String text && text.matches(".*[|!].*"));
+        boolean single = name.kind() == Kind.NAME || name.kind() == Kind.LITERAL;
         boolean direct =
                 entry.propertyNames().stream().anyMatch(key -> Anchor.of(key).type() == Anchor.Type.ADD_IF_ABSENT);
         if (direct || (!single && (Anchor.occursIn(entry, Anchor.Type.ADD_IF_ABSENT) || hasAnchoredList(entry)))) {

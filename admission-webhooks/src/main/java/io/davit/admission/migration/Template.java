@@ -56,6 +56,13 @@ final class Template {
         return value.isString() ? strings.apply(value.asString()) : Term.constant(value);
     }
 
+    /** Returns the condition that all variables in the keys and values of a document can be substituted. */
+    static String canSubstitute(JsonNode document, Scope scope) {
+        Template template = new Template(scope);
+        tree(document, text -> Term.constant(template.mask(text)));
+        return template.valid();
+    }
+
     /** Concatenates the texts of scalars. */
     static Term join(List<Term> terms) {
         List<Term> parts = new ArrayList<>();
@@ -73,6 +80,11 @@ final class Template {
             return (parts.isEmpty() ? Term.constant("") : parts.getFirst()).dependingOn(terms);
         }
         Kind kind = parts.stream().map(Term::kind).reduce(Kind.NAME, Kind::or);
+        if (kind == Kind.LITERAL
+                && parts.getFirst().constantText() instanceof String start
+                && start.matches("[A-Za-z/].*")) {
+            kind = Kind.NAME;
+        }
         return Term.of(Cel.concat(parts.stream().map(Term::cel).toList()), kind).dependingOn(terms);
     }
 

@@ -30,6 +30,9 @@ final class Term {
 
     private static final Pattern IDENTIFIER = Pattern.compile("(?!(in|true|false|null)$)[A-Za-z]\\w*");
 
+    /** ASCII without wildcards, the operators of patterns, or JSON syntax. */
+    private static final Pattern PLAIN_TEXT = Pattern.compile("[ -~&&[^*?|&!<>\\[{\"]]*");
+
     private final String cel;
     private final Shape shape;
     private String present = Cel.TRUE;
@@ -89,9 +92,9 @@ final class Term {
             String text = value.asString();
             term = of(
                     Cel.string(text),
-                    Wildcards.occurIn(text) || text.startsWith("[")
+                    !PLAIN_TEXT.matcher(text).matches()
                             ? Kind.STRING
-                            : Amounts.isAmount(text) ? Kind.LITERAL : Kind.NAME);
+                            : Amounts.isAmount(text) || ScalarPattern.isRange(text) ? Kind.LITERAL : Kind.NAME);
         } else {
             term = of(Json.text(value), value.isBoolean() ? Kind.BOOL : Kind.NUMBER);
         }
@@ -114,11 +117,18 @@ final class Term {
         boolean complete = values.stream().allMatch(each -> each.present.equals(Cel.TRUE));
         Shape value =
                 Shape.union(values.stream().map(Term::shape)).with(complete ? Presence.OPTIONAL : Presence.NULLABLE);
+        Shape shape = Shape.of(Kind.MAP, _ -> value)
+                .withKeys(entries.stream().map(each -> each.getKey().kind()).reduce(Kind.NAME, Kind::or));
+        for (Map.Entry<Term, Term> each : entries) {
+            if (each.getKey().constantText() instanceof String name) {
+                shape = shape.withField(name, each.getValue().shape.with(value.presence()));
+            }
+        }
         return of(
                         IntStream.range(0, texts.size())
                                 .mapToObj(i -> entries.get(i).getKey().cel + ": " + texts.get(i))
                                 .collect(Collectors.joining(", ", "{", "}")),
-                        Shape.of(Kind.MAP, _ -> value))
+                        shape)
                 .dependingOn(values);
     }
 
@@ -296,6 +306,18 @@ final class Term {
         return assumed().validIf(Cel.all(valid, present));
     }
 
+    /** Treats a value whose type is known only at run time as null, unless it is a map or a list, as given. */
+    Term narrowed(Kind wanted) {
+        return kind() == Kind.ANY
+                ? copy(cel, Shape.of(wanted, shape.children()), new Plain()).presentIf(ifKind(wanted, _ -> Cel.TRUE))
+                : this;
+    }
+
+    /** Returns the condition that a map has a key, whose value may be null. */
+    String has(Term key) {
+        return copy(cel, Shape.of(kind(), _ -> Shape.of(Kind.ANY)), form).field(key).present;
+    }
+
     Term field(String name) {
         return field(constant(name));
     }
@@ -347,6 +369,7 @@ final class Term {
         child.present = Cel.all(present, exists);
         if (inner.presence() == Presence.NULLABLE) {
             child.present = Cel.all(child.present, child.cel + " != null");
+            child.found = Cel.all(found, Cel.implies(present, exists));
             return child;
         }
         if (form instanceof Path(String optional)) {
@@ -397,7 +420,8 @@ final class Term {
 
     private List<String> defaults() {
         return switch (kind()) {
-            case STRING, LITERAL, NAME, QUANTITY -> List.of("\"\"");
+            case STRING, LITERAL -> List.of("\"\"", "\"0\"");
+            case NAME, QUANTITY -> List.of("\"\"");
             case BOOL -> List.of(Cel.FALSE, Cel.TRUE);
             case NUMBER -> List.of("0");
             case LIST -> List.of(Cel.EMPTY);

@@ -30,6 +30,6 @@ final class UserRoles {
                 "binding",
                 Cel.all(Cel.in("binding.roleRef.kind", List.of(namespaced ? "Role" : "ClusterRole")), BINDS_USER),
                 (namespaced ? "binding.metadata.namespace + ':' + " : "") + "binding.roleRef.name");
-        return Term.of(draft.variables().declare(name, roles), Shape.listOf(Shape.of(Kind.NAME)));
+        return Term.of(draft.variables().declare(name, roles), Shape.listOf(Shape.of(Kind.STRING)));
     }
 }

@@ -28,9 +28,9 @@ final class ValidateRule {
     }
 
     /** @param ignoresErrors whether the failure policy admits a request for which the rule has an error */
-    static void translate(JsonNode rule, Scope scope, boolean ignoresErrors) {
+    static void translate(JsonNode rule, Condition preconditions, Scope scope, boolean ignoresErrors) {
         JsonNode validate = rule.path("validate");
-        Condition preconditions = Condition.of(rule.path(PRECONDITIONS), scope);
+
         scope.draft()
                 .condition(
                         PRECONDITIONS,

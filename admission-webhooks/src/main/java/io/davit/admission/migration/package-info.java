@@ -1,4 +1,4 @@
-/** Converts the CEL policies of Kyverno and Gatekeeper into ValidatingAdmissionPolicies. */
+/** Converts the policies of Kyverno and Gatekeeper into admission policies in CEL. */
 @NullMarked
 package io.davit.admission.migration;
 

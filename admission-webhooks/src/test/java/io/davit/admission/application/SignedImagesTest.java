@@ -159,7 +159,7 @@ class SignedImagesTest extends OnKubernetes {
     @Order(5)
     void admitsNoImageWhileTheServiceIsDown() throws Exception {
         String signed = registry.pushSigned("shop/web", true, KEY);
-        String unsigned = registry.push("shop/web");
+        String unsigned = registry.push("shop/unsigned");
         // Other policies must not be the reason for failing closed.
         cluster.delete(Examples.inGuide("webhook-service.md", "name: team-label"));
         cluster.delete(Examples.inGuide("webhook-service.md", "name: team-of-namespace"));

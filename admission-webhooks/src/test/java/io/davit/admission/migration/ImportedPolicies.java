@@ -2,7 +2,6 @@ package io.davit.admission.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.admission.builtin.CheckableKind;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
@@ -15,10 +14,12 @@ import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.model.GroupVersionKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -58,18 +59,15 @@ final class ImportedPolicies {
         return manifests(yaml).stream().map(Manifest::object).toList();
     }
 
-    static CheckableKind kindOf(ObjectNode object) {
-        return CheckableKind.of(Manifest.kindOf(object)).orElseThrow();
-    }
-
     Response create(ObjectNode object) {
         return write(null, object, "jane");
     }
 
     Response write(@Nullable ObjectNode old, @Nullable ObjectNode object, String user) {
         ObjectNode either = Objects.requireNonNull(object == null ? old : object);
+        GroupVersionKind kind = Manifest.kindOf(either);
         ObjectNode review = ReviewedRequest.about(
-                        kindOf(either).kind().definition().resource(), either)
+                        kind.groupVersion().resource(kind.kind().toLowerCase(Locale.ROOT) + "s"), either)
                 .put("operation", old == null ? "CREATE" : object == null ? "DELETE" : "UPDATE");
         review.set("object", object == null ? null : object.deepCopy())
                 .set("oldObject", old)

@@ -12,6 +12,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the rules that depend on more than the object: on operations, users, other objects and other rules. */
@@ -178,6 +179,80 @@ class KyvernoRequestsTest {
     }
 
     @Test
+    void toleratesAnExistingViolationWhoseMessageChanges() {
+        ImportedPolicies policies = new ImportedPolicies(
+                rule(
+                        "validate: {message: 'not {{ request.object.metadata.labels.app }}', pattern: {metadata: {labels: {app: web}}}}"));
+
+        assertThat(policies.write(pod("web"), pod("db"), "jane").denials()).containsExactly("not db");
+        assertThat(policies.write(pod("cart"), pod("db"), "jane").denials()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1-9", "[5]", "[\"a\\/b\"]"})
+    void failsWithTheReasonForAVariableThatItCannotParse(String blocked) {
+        ImportedPolicies policies = new ImportedPolicies(
+                rule(
+                        "validate: {deny: {conditions: [{key: '5', operator: AnyIn, value: '{{ request.object.metadata.annotations.blocked }}'}]}}"));
+        ObjectNode pod = pod("web");
+        Meta.of(pod).annotation("blocked", blocked);
+
+        assertThat(policies.create(pod).denials())
+                .singleElement()
+                .asString()
+                .contains("no such key: a variable holds a range");
+    }
+
+    @Test
+    void needsTheCrdForAConditionOnACustomResource() {
+        String policy =
+                rule("validate: {message: denied, deny: {conditions: [{key: '{{ request.object.spec.size }}', operator: GreaterThan, value: 3}]}}")
+                        .replace("[Pod]", "[Widget]");
+        assertNotConverted(policy, "add CRDs");
+
+        ImportedPolicies policies = new ImportedPolicies(policy + """
+                ---
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: widgets.example.com}
+                spec:
+                  group: example.com
+                  names: {kind: Widget, plural: widgets}
+                  versions:
+                  - schema:
+                      openAPIV3Schema:
+                        type: object
+                        properties: {spec: {type: object, properties: {size: {type: integer, nullable: true}}}}
+                """);
+        String widget = "{apiVersion: example.com/v1, kind: Widget, metadata: {name: a}, spec: %s}";
+        assertThat(List.of("{size: 3}", "{size: 4}", "{size: null}", "{}"))
+                .filteredOn(spec -> !policies.create(
+                                ImportedPolicies.objects(widget.formatted(spec)).getFirst())
+                        .denials()
+                        .isEmpty())
+                .containsExactly("{size: 4}", "{}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UPDATE", "CREATE, DELETE"})
+    void rejectsAutogenForUpdatesAndDeletions(String operations) {
+        assertNotConverted(
+                rule("validate: {deny: {}}")
+                        .replace("controllers: none", "controllers: all")
+                        .replace("[Pod]", "[Pod], operations: [" + operations + "]"),
+                "turn autogen off");
+    }
+
+    @Test
+    void rejectsAMutatingPolicyThatRunsAtOtherTimes() {
+        String policy = "{apiVersion: policies.kyverno.io/v1, kind: MutatingPolicy, metadata: {name: a}, spec: {%s}}";
+
+        assertNotConverted(
+                policy.formatted("evaluation: {mutateExisting: {enabled: true}}"), "changes existing objects");
+        assertNotConverted(policy.formatted("reinvocationPolicy: IfNeeded"), "run again");
+    }
+
+    @Test
     void writesPlainCel() {
         Outcome outcome = ImportedPolicies.convert(
                         rule(
@@ -204,11 +279,19 @@ class KyvernoRequestsTest {
             context: [{name: a, apiCall: {urlPath: /apis/a.io/v1/bs}}], validate: {deny: {}} | add the CRD
             mutate: {targets: [{kind: Secret}]}                                         | changes existing objects
             mutate: {patchStrategicMerge: {spec: {containers: [{(name): '*', +(tty): true}]}}} | for one element
-            mutate: {patchesJson6902: '[{op: add, path: /a, value: {}}, {op: remove, path: /a/b}]'} | depends on an earlier one
+            mutate: {patchesJson6902: '[{op: add, path: /spec/os, value: {}}, {op: remove, path: /spec/os/name}]'} | depends on an earlier one
+            validate: {pattern: {a: '{{ request.object.spec.hostnme }}'}}               | not in the schema
+            validate: {pattern: {a: '{{ to_lower(request.userInfo.username) }}'}}       | only ASCII
+            validate: {pattern: {a: '{{ request.userInfo.username }}'}}                 | can contain operators
+            validate: {deny: {conditions: [{key: '{{ request.oldObject.kind }}', operator: Equals, value: a}]}} | existing violations
             generate: {kind: Secret}                                                    | write an operator
             """)
     void rejectsWhatItCannotTranslateExactly(String rule, String reason) {
-        assertThat(ImportedPolicies.convert(rule(rule))).singleElement().satisfies(outcome -> {
+        assertNotConverted(rule(rule), reason);
+    }
+
+    private static void assertNotConverted(String policy, String reason) {
+        assertThat(ImportedPolicies.convert(policy)).singleElement().satisfies(outcome -> {
             assertThat(outcome.objects()).isEmpty();
             assertThat(outcome.notes().getFirst()).contains(reason);
         });
@@ -218,7 +301,7 @@ class KyvernoRequestsTest {
         return """
                 apiVersion: kyverno.io/v1
                 kind: ClusterPolicy
-                metadata: {name: example}
+                metadata: {name: example, annotations: {pod-policies.kyverno.io/autogen-controllers: none}}
                 spec: {validationFailureAction: Enforce, rules: [{%s}]}
                 """.formatted(PODS + body.replace('\n', ' ')) + CLUSTER;
     }

@@ -2,6 +2,8 @@ package io.davit.admission.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.admission.builtin.CheckableKind;
+import io.davit.admission.manifest.Manifest;
 import io.davit.kinds.codec.YamlBody;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
@@ -27,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 class KyvernoRulesTest {
 
     private static final Path EXAMPLES = Path.of("src/test/resources/io/davit/admission/migration");
-    private static final Path OBJECTS = EXAMPLES.resolve("objects.yaml");
+
     private static final Pattern PRINTED_OBJECT = Pattern.compile("(?ms)^apiVersion.*?(?=^---)");
     private static final Pattern PRINTED_ERROR = Pattern.compile("error while applying.*/(\\S+)");
 
@@ -42,7 +44,7 @@ class KyvernoRulesTest {
     @MethodSource("examples")
     void translationHasTheExpectedResult(JsonNode example) throws IOException {
         ImportedPolicies policies = new ImportedPolicies(policy(example));
-        for (ObjectNode object : ImportedPolicies.objects(Files.readString(OBJECTS))) {
+        for (ObjectNode object : objects(example)) {
             ImportedPolicies.Response response = policies.create(object);
             verify(example, object, !response.denials().isEmpty(), Objects.requireNonNull(response.object()));
             if (example.has("validate")) {
@@ -62,7 +64,7 @@ class KyvernoRulesTest {
                         "kyverno",
                         "apply",
                         policy.toString(),
-                        "--resource=" + OBJECTS,
+                        "--resource=" + file(example),
                         "--continue-on-fail",
                         "--policy-report=" + example.has("validate"),
                         "--output-format=json")
@@ -85,7 +87,7 @@ class KyvernoRulesTest {
                                 .filter(each -> each.path("result").asString().matches("fail|error"))
                                 .map(each -> each.at("/resources/0/name").asString()))
                 .toList();
-        for (ObjectNode object : ImportedPolicies.objects(Files.readString(OBJECTS))) {
+        for (ObjectNode object : objects(example)) {
             String name = Meta.of(object).name();
             ObjectNode result = PRINTED_OBJECT
                     .matcher(output)
@@ -112,12 +114,24 @@ class KyvernoRulesTest {
     }
 
     private static String normalized(ObjectNode object) {
-        return Json.text(Json.sorted(ImportedPolicies.kindOf(object).withDefaults(object)));
+        return Json.text(Json.sorted(CheckableKind.of(Manifest.kindOf(object))
+                .map(kind -> kind.withDefaults(object))
+                .orElse(object)));
     }
 
-    private static String policy(JsonNode example) {
-        ObjectNode rule = ((ObjectNode) example).deepCopy().without(List.of("rejects", "changes"));
-        rule.put("name", "example").withArray("/match/resources/kinds").add("Pod");
+    private static Path file(JsonNode example) {
+        return EXAMPLES.resolve(example.path("objects").asString("objects.yaml"));
+    }
+
+    private static List<ObjectNode> objects(JsonNode example) throws IOException {
+        return ImportedPolicies.objects(Files.readString(file(example)));
+    }
+
+    private static String policy(JsonNode example) throws IOException {
+        ObjectNode rule = ((ObjectNode) example).deepCopy().without(List.of("objects", "rejects", "changes"));
+        rule.put("name", "example")
+                .withArray("/match/resources/kinds")
+                .add(objects(example).getFirst().path("kind"));
         return """
                 apiVersion: kyverno.io/v1
                 kind: ClusterPolicy

@@ -1,5 +1,5 @@
 # Kyverno rules for pods. "rejects" names the objects for which a rule fails or has an error, and "changes" has the
-# effect of a mutation as a JSON Patch.
+# effect of a mutation as a JSON Patch. "objects" names a file to use instead of objects.yaml.
 - name: requires a label
   validate: {pattern: {metadata: {labels: {app: "?*"}}}}
   rejects: [bare]
@@ -107,7 +107,7 @@
   validate:
     deny:
       conditions:
-      - {key: "{{ split(request.object.spec.containers[-1].image, '/')[0] | to_upper(@) | truncate(@, `4`) }}", operator: AnyIn, value: [GHCR, NGIN]}
+      - {key: "{{ split(request.object.spec.containers[-1].image, '/')[0] | truncate(@, `4`) }}", operator: AnyIn, value: [ghcr, ngin]}
   rejects: [bare, agent]
 - name: sorts a flattened list
   validate:
@@ -363,3 +363,69 @@
     agent:
     - {op: add, path: /spec/volumes, value: [{emptyDir: {}, name: cache}]}
     - {op: add, path: /spec/containers/1/volumeMounts, value: [{mountPath: /cache, name: cache}]}
+- name: substitutes variables in a patch that does not apply
+  mutate: {patchStrategicMerge: {spec: {(hostIPC): true, hostname: "{{ request.object.metadata.labels.app }}"}}}
+  rejects: [bare]
+- name: substitutes variables for an element that is not patched
+  mutate:
+    foreach:
+    - list: request.object.spec.containers
+      patchStrategicMerge: {spec: {containers: [{(name): "{{ element.name }}", (tty): true, workingDir: "{{ request.object.metadata.labels.app }}"}]}}
+  rejects: [bare]
+- name: changes the case of a name
+  validate:
+    deny:
+      conditions:
+      - {key: "{{ request.object.metadata.name | to_upper(@) }}", operator: Equals, value: WEB}
+  rejects: [web]
+- name: fails a function for a default of the wrong type
+  validate:
+    deny:
+      conditions:
+      - {key: "{{ contains(request.object.metadata.labels.app || `0`, 'agent') }}", operator: Equals, value: true}
+  rejects: [bare, agent]
+- name: requires a map for the pattern of a map
+  objects: widgets.yaml
+  validate: {pattern: {spec: {=(tls): {=(mode): strict}}}}
+  rejects: [nil, text, number, list]
+- name: requires a list for the pattern of a list
+  objects: widgets.yaml
+  validate: {pattern: {spec: {^(tls): [{mode: strict}]}}}
+  rejects: [nil, text, number, map]
+- name: fails a negation for null and for maps
+  objects: widgets.yaml
+  validate: {pattern: {spec: {=(tls): "!none"}}}
+  rejects: [nil, list, map]
+- name: forbids a field that is null
+  objects: widgets.yaml
+  validate: {pattern: {spec: {X(tls): "null"}}}
+  rejects: [nil, text, number, list, map]
+- name: does not count null as a value
+  objects: widgets.yaml
+  validate: {pattern: {spec: {tls: "*"}}}
+  rejects: [missing, nil]
+- name: skips a conditional anchor of another type
+  objects: widgets.yaml
+  validate: {pattern: {spec: {(tls): strict, port: 443}}}
+  rejects: [text]
+- name: expands wildcards in capabilities
+  objects: unusual-pods.yaml
+  validate:
+    deny:
+      conditions:
+      - {key: "{{ request.object.spec.containers[].securityContext.capabilities.add[] }}", operator: AnyIn, value: [NET_ADMIN]}
+  rejects: [1k]
+- name: compares a name as a quantity
+  objects: unusual-pods.yaml
+  validate:
+    deny:
+      conditions:
+      - {key: "{{ request.object.metadata.name }}", operator: Equals, value: "1000"}
+  rejects: [1k]
+- name: makes a negated set operator false for a JSON number
+  objects: unusual-pods.yaml
+  validate:
+    deny:
+      conditions:
+      - {key: web, operator: AnyNotIn, value: "{{ request.object.metadata.annotations.allowed }}"}
+  rejects: [plain]

@@ -1,0 +1,142 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.Shape.Presence;
+import io.davit.kinds.type.Field;
+import io.davit.kinds.type.GoType;
+import io.davit.kinds.type.StructType;
+import io.davit.kinds.type.TypeTable;
+import io.davit.model.json.Json;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Derives shapes from the built-in types and from the schemas of CRDs. */
+final class SchemaShapes {
+
+    /** The names whose validation rules out wildcards. Images, capabilities and most references can be any text. */
+    private static final Pattern VALIDATED_NAME = Pattern.compile(
+            "(ObjectMeta|(Ephemeral)?Container|Volume(Mount)?|(Container|Service)Port)\\.(name|namespace|uid)"
+                    + "|\\w+Spec\\.(serviceAccount|node|(priority|runtime|storage|ingress)Class)Name");
+
+    private static final Set<String> LABEL_MAPS = Set.of("labels", "matchLabels", "nodeSelector", "selector");
+    private static final Set<String> MAPS_WITH_VALIDATED_KEYS = Set.of("annotations", "data", "limits", "requests");
+
+    /** The names of these kinds need only be path segments. */
+    private static final Pattern FREELY_NAMED =
+            Pattern.compile("(Cluster)?Role(Binding)?|CertificateSigningRequest|Event|PodDisruptionBudget");
+
+    private SchemaShapes() {}
+
+    static Shape ofBuiltIn(StructType type) {
+        Shape shape = ofType(type, "");
+        for (String name : List.of("metadata", "spec")) {
+            Field field = type.field(name);
+            if (field != null && field.isAlwaysWritten()) {
+                shape = shape.requiring(name);
+            }
+        }
+        return withTypeMeta(FREELY_NAMED.matcher(type.simpleName()).matches() ? freelyNamed(shape) : shape);
+    }
+
+    /** Returns the shape of a custom resource, whose OpenAPI schema may be missing. */
+    static Shape ofCustom(JsonNode schema) {
+        return withTypeMeta(Shape.of(Kind.MAP, ofSchema(schema).children())
+                .withField(
+                        "metadata",
+                        ofType(TypeTable.get().meta("ObjectMeta"), "").with(Presence.REQUIRED)));
+    }
+
+    static Shape ofAnyResource() {
+        return freelyNamed(ofCustom(Json.object()));
+    }
+
+    private static Shape freelyNamed(Shape object) {
+        return object.withField("metadata", object.field("metadata").withField("name", Shape.of(Kind.STRING)));
+    }
+
+    private static Shape withTypeMeta(Shape object) {
+        Shape name = Shape.of(Kind.NAME).with(Presence.REQUIRED);
+        return object.withField("kind", name).withField("apiVersion", name);
+    }
+
+    private static Shape ofSchema(JsonNode schema) {
+        Shape shape = switch (schema.path("type").asString("")) {
+            case "string" -> Shape.of(Kind.STRING);
+            case "integer", "number" -> Shape.of(Kind.NUMBER);
+            case "boolean" -> Shape.of(Kind.BOOL);
+            case "array" -> Shape.listOf(ofSchema(schema.path("items")));
+            case "object" -> ofObject(schema);
+            default ->
+                schema.path("x-kubernetes-int-or-string").asBoolean(false)
+                        ? Shape.of(Kind.INT_OR_STRING)
+                        : Shape.UNKNOWN;
+        };
+        return schema.path("nullable").asBoolean(false) ? shape.with(Presence.NULLABLE) : shape;
+    }
+
+    private static Shape ofObject(JsonNode schema) {
+        JsonNode properties = schema.path("properties");
+        boolean pruned = !schema.has("additionalProperties")
+                && !schema.path("x-kubernetes-preserve-unknown-fields").asBoolean(false);
+        Shape others = pruned ? Shape.UNDEFINED : ofSchema(schema.path("additionalProperties"));
+        return Shape.of(Kind.MAP, name -> properties.has(name) ? ofSchema(properties.path(name)) : others)
+                .withKeys(pruned ? Kind.NAME : Kind.STRING);
+    }
+
+    private static Shape ofType(GoType type, String name) {
+        return switch (type) {
+            case GoType.Pointer pointer -> ofType(pointer.target(), name);
+            case GoType.ListOf list -> Shape.listOf(ofType(list.element(), name));
+            case GoType.MapOf _
+            when LABEL_MAPS.contains(name) ->
+                Shape.of(Kind.MAP, _ -> Shape.of(Kind.LITERAL)).withKeys(Kind.LITERAL);
+            case GoType.MapOf map ->
+                Shape.of(Kind.MAP, _ -> ofType(map.value(), ""))
+                        .withKeys(MAPS_WITH_VALIDATED_KEYS.contains(name) ? Kind.LITERAL : Kind.STRING);
+            case StructType struct ->
+                Shape.of(Kind.MAP, field -> ofField(struct, struct.field(field)))
+                        .withKeys(Kind.NAME);
+            case GoType.Bytes _ -> Shape.of(Kind.LITERAL);
+            case GoType.Any _ -> Shape.UNKNOWN;
+            case GoType.Basic basic ->
+                Shape.of(
+                        switch (basic.primitive()) {
+                            case BOOL -> Kind.BOOL;
+                            case STRING -> Kind.STRING;
+                            case INT32, INT64, FLOAT64 -> Kind.NUMBER;
+                        });
+            case GoType.Custom custom ->
+                switch (custom.form()) {
+                    case QUANTITY -> Shape.of(Kind.QUANTITY);
+                    case INT_OR_STRING -> Shape.of(Kind.INT_OR_STRING);
+                    case TIME, MICRO_TIME -> Shape.of(Kind.NAME).with(Presence.NULLABLE);
+                    default -> Shape.UNKNOWN;
+                };
+        };
+    }
+
+    private static Shape ofField(StructType owner, @Nullable Field field) {
+        if (field == null) {
+            return Shape.UNDEFINED;
+        }
+        Shape shape = ofType(field.type(), field.name());
+        Kind kind = shape.kind();
+        Presence presence = shape.presence();
+        if (field.isAlwaysWritten() && field.required() && presence == Presence.OPTIONAL) {
+            presence = Presence.REQUIRED;
+        } else if (field.isAlwaysWritten() && (field.pointer() || kind == Kind.LIST)) {
+            presence = Presence.NULLABLE;
+        }
+        if (kind.isString() && (field.facts().has("enum") || field.facts().has("enum3"))) {
+            kind = Kind.NAME;
+        } else if (VALIDATED_NAME
+                .matcher(owner.simpleName() + "." + field.name())
+                .matches()) {
+            kind = Kind.LITERAL;
+        }
+        return new Shape(kind, presence, shape.keys(), shape.children(), field.facts());
+    }
+}
