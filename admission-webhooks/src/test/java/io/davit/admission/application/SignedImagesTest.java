@@ -153,6 +153,8 @@ class SignedImagesTest extends OnKubernetes {
 
         cluster.add(Examples.exception("legacy", "team-of-namespace", "shop", "legacy", "2999-01-01"));
         awaitDenial(Examples.deployment("shop", "legacy", signed), "(team-label)");
+        cluster.delete(mutation);
+        cluster.delete(Examples.inGuide("webhook-service.md", "name: team-label"));
     }
 
     @Test
@@ -160,9 +162,7 @@ class SignedImagesTest extends OnKubernetes {
     void admitsNoImageWhileTheServiceIsDown() throws Exception {
         String signed = registry.pushSigned("shop/web", true, KEY);
         String unsigned = registry.push("shop/unsigned");
-        // Other policies must not be the reason for failing closed.
-        cluster.delete(Examples.inGuide("webhook-service.md", "name: team-label"));
-        cluster.delete(Examples.inGuide("webhook-service.md", "name: team-of-namespace"));
+        // A new replica registers only the policies that are left.
         installation.stop(replica);
         replica = startReplica();
         awaitPinned(pod(tag(signed)), signed);
