@@ -131,7 +131,6 @@ final class ObjectPattern {
                     String exists =
                             value.shape().presence() == Shape.Presence.NULLABLE ? map.has(name) : value.present();
                     if (hasWildcardKeys && Wildcards.canOccurIn(name)) {
-
                         return wildcardField(map, name, anchor, pattern.path(key));
                     }
                     return field(value, exists, anchor, pattern.path(key), path + "/" + anchor.field());

@@ -147,9 +147,8 @@ final class ScalarPattern {
                     ? Cel.all(compare(value, ">=", low), compare(value, "<=", high))
                     : Cel.any(compare(value, "<", low), compare(value, ">", high));
         }
-        if (pattern.matches("[\\w.+-]+!-[\\w.+-]+")
-                || (pattern.matches("(__variable\\d+__|\\d+)-(__variable\\d+__|\\d+)")
-                        && operands.apply(pattern).cel().contains("string("))) {
+        if (pattern.matches("(__variable\\d+__|\\d+)-(__variable\\d+__|\\d+)|[\\w.+-]+!-[\\w.+-]+")
+                && operands.apply(pattern).kind() != Kind.NAME) {
             throw new NotConvertibleException("a range with variables is not supported; use >= and <=");
         }
         Matcher operator = OPERATOR.matcher(pattern);
