@@ -107,7 +107,7 @@ class PolicySetTest {
         assertThatThrownBy(() -> compiled(policy("davit.io/pod-templates: Deployment", "")))
                 .hasMessageContainingAll("test.yaml:1", "davit.io/pod-templates", "deployments", "'Deployment'");
         assertThatThrownBy(() -> compiled(policy("davit.io/allow-existing-violations: always", "")))
-                .hasMessageContaining("must be true or false");
+                .hasMessageContaining("must be true, false or any");
         assertThatThrownBy(() -> PolicyExport.of(manifests(policy(TEMPLATES, "")), List.of(), Clock.systemUTC()))
                 .hasMessageContaining("has no effect in an API server");
     }
