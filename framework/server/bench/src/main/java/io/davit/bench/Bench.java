@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,14 +56,23 @@ public final class Bench {
      * @throws BenchException if a server fails to start or returns an unexpected response
      */
     public static String run(BenchOptions options, PrintStream progress) {
+        return run(options, progress, false);
+    }
+
+    /** Measures only the first creates of a new server, under uninterrupted load. */
+    public static String runCold(BenchOptions options, PrintStream progress) {
+        return run(options, progress, true);
+    }
+
+    private static String run(BenchOptions options, PrintStream progress, boolean cold) {
         try (WorkDirectory directory = new WorkDirectory()) {
-            return new Bench(options, progress, directory.path()).run();
+            return new Bench(options, progress, directory.path()).run(cold);
         } catch (IOException e) {
             throw new BenchException("cannot create or delete a temporary directory: " + e.getMessage(), e);
         }
     }
 
-    private String run() {
+    private String run(boolean cold) {
         String machine = machine();
         BenchOptions.Peer other = options.peer();
         boolean custom = other != null && !hasConfigMaps(other);
@@ -72,7 +82,11 @@ public final class Bench {
             firstAnswer(rawTarget, "/bytes/2", raw, beside, Figure.READY_NEW);
             copy(beside, Figure.READY_NEW, Figure.READY);
             warmUpClient(raw, rawTarget);
-            measureDavit(raw, rawTarget, custom);
+            if (cold) {
+                measureCold(custom);
+            } else {
+                measureDavit(raw, rawTarget, custom);
+            }
         }
         String kinds =
                 custom ? "the peer has no ConfigMaps: both servers got custom resources, and ran no controllers\n" : "";
@@ -110,12 +124,32 @@ public final class Bench {
         return text + (busy > processors / 2.0 ? ": other processes may skew these results\n" : "\n");
     }
 
+    private String createToken() {
+        String token = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+        write(directory.resolve("tokens.csv"), token + ",bench,bench,\"system:masters\"\n");
+        return token;
+    }
+
+    private void measureCold(boolean custom) {
+        SampleObjects samples = SampleObjects.of(custom);
+        String token = createToken();
+        try (ServerProcess server = startMeasured(custom);
+                LoadTarget target = target(server, token)) {
+            firstAnswer(target, "/api/v1/namespaces", server, davit, Figure.READY_NEW);
+            settle();
+            Turns turns = new Turns(options.peer() == null ? 1 : 2);
+            Suite suite = new Suite(target, samples, options, options.objects(), turns, progress, () -> 0);
+            Figures measured = runWithPeer(suite, samples, turns, Suite::runCold);
+            for (Figure figure : Figure.values()) {
+                measured.get(figure).ifPresent(value -> davit.put(figure, value));
+            }
+        }
+    }
+
     private void measureDavit(ServerProcess raw, LoadTarget rawTarget, boolean custom) {
         SampleObjects samples = SampleObjects.of(custom);
         progress.println("Davit");
-        String token = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
-        Path tokens = directory.resolve("tokens.csv");
-        write(tokens, token + ",bench,bench,\"system:masters\"\n");
+        String token = createToken();
         measureRestarts(token);
         measureDefinitions(token);
         try (ServerProcess server = startMeasured(custom);
@@ -127,7 +161,7 @@ public final class Bench {
             Turns turns = new Turns(options.peer() == null ? 1 : 2);
             Suite suite = new Suite(
                     target, samples, options, options.objects(), turns, progress, () -> Heap.live(server.pid()));
-            Figures measured = runWithPeer(suite, samples, turns);
+            Figures measured = runWithPeer(suite, samples, turns, Suite::run);
             for (Figure figure : Figure.values()) {
                 measured.get(figure).ifPresent(value -> davit.put(figure, value));
                 suite.beforeFill().get(figure).ifPresent(value -> beside.put(figure, value));
@@ -148,15 +182,16 @@ public final class Bench {
         measureBeside(raw, rawTarget, (int) beside.get(Figure.MEMORY_OBJECT).orElseThrow());
     }
 
-    private Figures runWithPeer(Suite suite, SampleObjects samples, Turns turns) {
+    private Figures runWithPeer(Suite suite, SampleObjects samples, Turns turns, Consumer<Suite> load) {
         BenchOptions.Peer other = options.peer();
         if (other == null) {
-            return suite.run();
+            load.accept(suite);
+            return suite.figures();
         }
         progress.println("  alternating with the peer at " + other.address());
-        PeerRun run = new PeerRun(other, samples, options, turns, progress);
+        PeerRun run = new PeerRun(other, samples, options, turns, progress, load);
         try (run) {
-            suite.run();
+            load.accept(suite);
             peer = run.figures();
         }
         peerProblem = run.problems();

@@ -5,6 +5,8 @@ enum Figure {
     READY_NEW("startup, empty data directory", "s", "raw server"),
     READY("startup, existing data", "s", "raw server"),
     MEMORY_IDLE("memory, idle", "MB", "raw server"),
+    CREATE_COLD_1("create, 1 client, cold", "/s", ""),
+    CREATE_COLD_16("create, 16 clients, cold", "/s", ""),
     GET_RATE("consistent GET, 16 clients", "/s", "raw server"),
     GET_CPU("  per server-CPU-second", "/s", "raw server"),
     GET_P50("  p50 latency", "ms", "raw server"),

@@ -4,6 +4,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Runs the {@link Suite} against the peer, in alternating turns with Davit, and deletes its objects afterward. */
 final class PeerRun implements AutoCloseable {
@@ -19,24 +20,30 @@ final class PeerRun implements AutoCloseable {
     private final CompletableFuture<Void> measured;
 
     /** Starts the run. */
-    PeerRun(BenchOptions.Peer peer, SampleObjects samples, BenchOptions options, Turns turns, PrintStream progress) {
+    PeerRun(
+            BenchOptions.Peer peer,
+            SampleObjects samples,
+            BenchOptions options,
+            Turns turns,
+            PrintStream progress,
+            Consumer<Suite> load) {
         this.turns = turns;
         this.progress = progress;
         this.target = new LoadTarget(peer.address(), peer.login(), Suite.FILLERS, new ProcessUsage(peer.processes()));
         PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         this.suite =
                 new Suite(target, samples, options, Math.min(options.objects(), MAX_OBJECTS), turns, silent, () -> 0);
-        this.measured =
-                CompletableFuture.runAsync(this::measure, Thread.ofPlatform().name("peer")::start);
+        this.measured = CompletableFuture.runAsync(
+                () -> measure(load), Thread.ofPlatform().name("peer")::start);
     }
 
-    private void measure() {
+    private void measure(Consumer<Suite> load) {
         long idle = target.usage().memory();
         if (idle > 0) {
             suite.figures().put(Figure.MEMORY_IDLE, idle / 1e6);
         }
         try {
-            suite.run();
+            load.accept(suite);
         } catch (RuntimeException e) {
             // The earlier results took minutes, so they are kept.
             report("the peer's measurements are incomplete: " + e.getMessage());

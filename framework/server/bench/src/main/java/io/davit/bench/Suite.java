@@ -74,7 +74,7 @@ final class Suite {
         this.ruled = new CelRuleLoad(target, samples);
     }
 
-    Figures run() {
+    void run() {
         say("preparing");
         turns.run(() -> {
             samples.prepare(target);
@@ -89,7 +89,23 @@ final class Suite {
         rules();
         watches();
         putKnown(Figure.MEMORY_LOADED, target.usage().memory() / 1e6);
-        return figures;
+    }
+
+    /** Measures a server's first load. It takes one turn, or the JIT compiler would catch up during the peer's. */
+    void runCold() {
+        say("create, 1 client and then 16");
+        Duration time = options.slice().multipliedBy(4).dividedBy(5);
+        turns.run(() -> {
+            samples.prepare(target);
+            figures.put(
+                    Figure.CREATE_COLD_1,
+                    ClosedLoopLoad.run(target.usage(), 1, time, client -> createNext())
+                            .perSecond());
+            figures.put(
+                    Figure.CREATE_COLD_16,
+                    ClosedLoopLoad.run(target.usage(), CLIENTS, time, client -> createNext())
+                            .perSecond());
+        });
     }
 
     /** Returns the figures measured so far. */

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -115,7 +116,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "PARTS",
             split = ",",
             description =
-                    "Runs only these benchmarks: server, security, admission, store, operators, webhooks, scheduler, autoscalers, workloads, controllers.")
+                    "Runs only these benchmarks: server, cold, security, admission, store, operators, webhooks, scheduler, autoscalers, workloads, controllers.")
     private @Nullable List<Part> only;
 
     @Option(
@@ -134,6 +135,7 @@ public final class BenchCommand implements Callable<Integer> {
     /** A benchmark with its own results table. */
     private enum Part {
         SERVER,
+        COLD,
         SECURITY,
         ADMISSION,
         STORE,
@@ -145,7 +147,7 @@ public final class BenchCommand implements Callable<Integer> {
         CONTROLLERS;
 
         /** These take minutes even at a small scale. */
-        static final Set<Part> LONG = Set.of(SECURITY, ADMISSION, AUTOSCALERS, CONTROLLERS);
+        static final Set<Part> LONG = Set.of(COLD, SECURITY, ADMISSION, AUTOSCALERS, CONTROLLERS);
     }
 
     @Override
@@ -166,7 +168,8 @@ public final class BenchCommand implements Callable<Integer> {
         Duration turn = brief ? TURN : LONG_TURN;
         Scale scale = brief ? Scale.BRIEF : Scale.FULL;
         return switch (part) {
-            case SERVER -> measureServer(progress);
+            case SERVER -> measureServer(() -> Bench.run(options(), progress));
+            case COLD -> measureServer(() -> Bench.runCold(options(), progress));
             case SECURITY -> "security overhead\n" + SecurityBench.run(options(), progress);
             case ADMISSION -> AdmissionBench.run(options(), progress);
             case STORE -> "durable creates, store only\n" + storeAlone();
@@ -191,14 +194,14 @@ public final class BenchCommand implements Callable<Integer> {
         };
     }
 
-    private String measureServer(PrintStream progress) {
+    private String measureServer(Supplier<String> benchmark) {
         if (etcd == null) {
-            return Bench.run(options(), progress);
+            return benchmark.get();
         }
         EtcdOptions keys = new EtcdOptions(new EtcdClientFlags().to(etcd).servers(), null, null, null, prefix);
         EtcdStore.open(keys).close(); // fail early; an open client would be sent every change
         try {
-            return Bench.run(options(), progress);
+            return benchmark.get();
         } finally {
             try (EtcdStore store = EtcdStore.open(keys)) {
                 store.deleteAll();
