@@ -3,12 +3,15 @@ package io.davit.e2e.kubernetes;
 import static io.davit.e2e.Terminal.quote;
 import static io.davit.e2e.kubernetes.Node.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.davit.e2e.Checkout;
 import io.davit.e2e.Guide;
 import io.davit.e2e.Terminal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
@@ -50,6 +53,21 @@ class UmbrellaChartIT extends BundledOperatorsContract {
     @Override
     int volumeMegabytes() {
         return 200;
+    }
+
+    /** Runs before the operators get any work. The kubelet samples every 10 to 20 seconds. */
+    @Test
+    @Order(1)
+    @Tag("main-job")
+    void reportsTheMemoryOfTheIdleOperators() throws Exception {
+        String report = await().pollDelay(Duration.ofSeconds(20))
+                .atMost(Duration.ofMinutes(2))
+                .pollInSameThread()
+                .until(() -> PodMemory.report(node, "davit"), lines -> !lines.contains("working set 0 MiB"));
+
+        System.out.print(report);
+        Files.writeString(Path.of("target/bundled-memory.txt"), report);
+        assertThat(report).contains("backup", "etcd-snapshot", "hpa", "admission-webhooks");
     }
 
     /** These are also 150 MB of changes for the etcd operator to record. */
