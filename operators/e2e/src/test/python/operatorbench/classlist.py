@@ -1,4 +1,4 @@
-"""Records the classes that an operator loads after Spring's context refresh, for training runs."""
+"""Records the classes that an operator loads once it looks for a cluster, for training runs."""
 
 import re
 import urllib.request
@@ -11,7 +11,8 @@ CLASS_LIST = CHECKOUT / "framework/sdk/operator/src/main/resources/io/davit/oper
 HEADER = "# Generated: see \"Training runs\" in CONTRIBUTING.md.\n"
 LOG = "classes.log"
 JAVA_OPTIONS = [f"-Xlog:class+load:file={LOG}:none"]
-FIRST_AFTER_REFRESH = "org.springframework.context.support.DefaultLifecycleProcessor$LifecycleGroup"
+# A training run has no kubeconfig, so it skips what follows.
+FIRST_UNTRAINED = "io.davit.operator.runtime.boot.ClusterConfigs"
 GENERATED_OR_APPLICATION = re.compile(r"/|\$\$|\$Proxy\d|^com\.example\.")
 
 
@@ -25,5 +26,5 @@ def update(cluster: Cluster, program: Program) -> None:
         for endpoint in "health/liveness", "health/readiness", "prometheus":
             urllib.request.urlopen(actuator + endpoint).close()
         names = [line.split()[0] for line in (program.directory / LOG).read_text().splitlines()]
-    runtime = {name for name in names[names.index(FIRST_AFTER_REFRESH) :] if not GENERATED_OR_APPLICATION.search(name)}
+    runtime = {name for name in names[names.index(FIRST_UNTRAINED) :] if not GENERATED_OR_APPLICATION.search(name)}
     CLASS_LIST.write_text(HEADER + "".join(name + "\n" for name in sorted(runtime)))

@@ -9,6 +9,7 @@ import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.lead.LeaseTimes;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -80,6 +81,7 @@ record ClusterFactory(
                 .flatMap(MissingKinds::needed)
                 .distinct()
                 .forEach(json::prefetch);
+        json.prefetch(Lease.class);
     }
 
     private Settings settings(KubernetesClient client) {

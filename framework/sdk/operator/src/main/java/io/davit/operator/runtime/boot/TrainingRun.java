@@ -60,7 +60,7 @@ final class TrainingRun implements SmartInitializingSingleton {
         }
     }
 
-    /** Returns the classes that an operator loads after the context refresh. */
+    /** Returns the classes that an operator loads once it looks for a cluster. */
     static List<String> runtimeClasses() {
         try {
             return new ClassPathResource("runtime-classes.txt", TrainingRun.class)

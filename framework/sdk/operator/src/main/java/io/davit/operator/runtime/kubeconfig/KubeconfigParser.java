@@ -1,7 +1,8 @@
 package io.davit.operator.runtime.kubeconfig;
 
-import io.davit.model.json.Json;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import io.davit.model.text.YamlTabs;
+import io.davit.operator.runtime.api.KubernetesJson;
 import io.fabric8.kubernetes.api.model.Config;
 import java.io.IOException;
 import java.io.Reader;
@@ -21,7 +22,6 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 import org.springframework.util.FileCopyUtils;
-import tools.jackson.core.JacksonException;
 
 /**
  * Parses one file into fabric8's model. Errors name a line or a field and have no cause, because the parsers' own
@@ -40,10 +40,12 @@ final class KubeconfigParser {
             throw new KubeconfigException("the kubeconfig " + file + " is not a YAML mapping");
         }
         try {
-            // fabric8's own mapper would make every command load a second version of Jackson.
-            return Json.mapper().convertValue(document, Config.class);
-        } catch (JacksonException e) {
-            String field = e.getPath().isEmpty() ? "" : " in " + field(e);
+            return new KubernetesJson().mapper().convertValue(document, Config.class);
+        } catch (IllegalArgumentException e) {
+            String field = e.getCause() instanceof JsonMappingException mapping
+                            && !mapping.getPath().isEmpty()
+                    ? " in " + field(mapping)
+                    : "";
             throw new KubeconfigException("the kubeconfig " + file + " has a value of the wrong type" + field);
         }
     }
@@ -67,10 +69,9 @@ final class KubeconfigParser {
         }
     }
 
-    private static String field(JacksonException mapping) {
+    private static String field(JsonMappingException mapping) {
         return mapping.getPath().stream()
-                .map(step ->
-                        step.getPropertyName() == null ? "[" + step.getIndex() + "]" : "." + step.getPropertyName())
+                .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
                 .collect(Collectors.joining())
                 .replaceFirst("^\\.", "");
     }
