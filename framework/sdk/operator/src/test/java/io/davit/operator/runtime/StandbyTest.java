@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -69,6 +70,17 @@ class StandbyTest {
         }
     }
 
+    @Operator
+    static class RecordedLamps {
+        final List<String> reconciled = new CopyOnWriteArrayList<>();
+
+        @Desired
+        ConfigMap light(Lamp lamp) {
+            reconciled.add(lamp.getMetadata().getName());
+            return new ConfigMap();
+        }
+    }
+
     private static final String[] ELECTION = {
         "davit.operator.leader-election.enabled=true",
         "davit.operator.leader-election.lease-duration=3s",
@@ -100,6 +112,27 @@ class StandbyTest {
 
     private static boolean isLeading(ConfigurableApplicationContext application) {
         return application.getBean(Operators.class).clusters().stream().anyMatch(OperatorCluster::isLeading);
+    }
+
+    @Test
+    void reconcilesNewAndChangedResourcesFirstAfterARestart() {
+        List.of("a", "b", "c").forEach(name -> apply(name, "red", "yes"));
+        assertThat(reconcileAll()).containsExactly("a", "b", "c");
+
+        apply("c", "green", "yes");
+        apply("d", "red", "yes");
+
+        assertThat(reconcileAll()).containsExactly("c", "d", "a", "b");
+    }
+
+    private List<String> reconcileAll() {
+        try (ConfigurableApplicationContext application =
+                server.run(List.of(RecordedLamps.class), "davit.operator.max-concurrent-reconciles=1")) {
+            TestServer.await("all are reconciled", application.getBean(Operators.class)::isQuiet);
+            return application.getBean(RecordedLamps.class).reconciled.stream()
+                    .distinct()
+                    .toList();
+        }
     }
 
     @Test

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +56,10 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     private final Finalization<P> finalization;
     private final ControllerLoop loop;
+
+    /** The resources that were created, changed or deleted before the start, and not reconciled since. */
+    private final Set<Key> outdated = ConcurrentHashMap.newKeySet();
+
     private volatile boolean started;
 
     RunningOperator(OperatorContext<P> operator, SharedRuntime shared) {
@@ -62,6 +69,11 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         this.loop = shared.loop(operator.plan().name(), new Handler());
         watches().forEach(cache -> cache.onAccessRestored(this::resume));
         operator.resources().onEviction(resource -> handOver(Key.of(resource)));
+        operator.resources().onChange(change -> {
+            if (!started && isOutdated(change.object())) {
+                outdated.add(Key.of(change.object()));
+            }
+        });
         new EventMapper<>(operator, this::wake);
         operator.background().onNews(this::wake);
     }
@@ -84,7 +96,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         operator.kinds().discover();
     }
 
-    /** Enqueues the existing resources, once all caches have synced. */
+    /** Enqueues the existing resources, once all caches have synced. New and changed ones go first. */
     public void start() {
         LOG.info(
                 "{} is watching {}",
@@ -92,7 +104,22 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 operator.resources().scope());
         started = true;
         operator.kinds().start(reason -> operator.resources().keys().forEach(key -> wake(key, reason)));
-        operator.resources().keys().forEach(loop::addToBacklog);
+        addToBacklog(operator.resources().keys().stream(), outdated::contains);
+        outdated.clear();
+    }
+
+    private boolean isOutdated(P resource) {
+        try {
+            return resource.isMarkedForDeletion() || !operator.status().isObserved(resource);
+        } catch (IllegalArgumentException e) {
+            return true; // the reconciliation reports a status that cannot be serialized
+        }
+    }
+
+    private void addToBacklog(Stream<Key> keys, Predicate<Key> first) {
+        Map<Boolean, List<Key>> groups = keys.collect(Collectors.partitioningBy(first));
+        groups.getOrDefault(true, List.of()).forEach(loop::addToBacklog);
+        groups.getOrDefault(false, List.of()).forEach(loop::addToBacklog);
     }
 
     /** Enqueues a watched resource, and makes its {@code @External} methods due. */
@@ -118,7 +145,9 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Enqueues the resources of shards that this replica has acquired, and the scan for stray ones. */
     public void enqueue(Predicate<Key> resources) {
-        operator.resources().keys().stream().filter(resources).forEach(loop::addToBacklog);
+        addToBacklog(
+                operator.resources().keys().stream().filter(resources),
+                key -> operator.resources().get(key).filter(this::isOutdated).isPresent());
         loop.addToBacklog(STRAYS);
     }
 

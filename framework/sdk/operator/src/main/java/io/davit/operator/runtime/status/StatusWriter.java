@@ -69,6 +69,14 @@ public final class StatusWriter<P extends HasMetadata> {
         return conditions(present(resource));
     }
 
+    /** Returns whether the resource's status is that of its current generation. */
+    public boolean isObserved(HasMetadata resource) {
+        long observed = resource.getMetadata() instanceof ObservedMeta meta && meta.observedGeneration() != null
+                ? meta.observedGeneration()
+                : present(resource).path(UndeclaredFields.GENERATION).asLong();
+        return Objects.equals(resource.getMetadata().getGeneration(), observed);
+    }
+
     /** Returns whether the resource is ready at its current generation. */
     public boolean isReady(HasMetadata resource) {
         return isReady(resource, 0);
@@ -210,7 +218,9 @@ public final class StatusWriter<P extends HasMetadata> {
             beforeWrite.accept(resource);
             try {
                 P answer = api.applyStatus(kind, body(resource, wanted), manager);
-                storesConditions = !conditions(present(answer)).isEmpty();
+                storesConditions = (answer.getMetadata() instanceof ObservedMeta meta
+                                && !meta.conditions().isEmpty())
+                        || !present(answer).path("conditions").isEmpty();
                 if (!storesConditions && wanted.has(UndeclaredFields.CONDITIONS)) {
                     undeclared.add(UndeclaredFields.CONDITIONS, now);
                 }
