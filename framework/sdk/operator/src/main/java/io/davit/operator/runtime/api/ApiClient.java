@@ -20,10 +20,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,24 +52,40 @@ public final class ApiClient {
     private final KubernetesJson json;
     private final AppliedFields applied;
     private final Reachability reachability;
+    private final Map<CacheId, EchoDecoder<?>> echoDecoders;
+    private final @Nullable String cacheManager;
+
+    private record CacheId(Class<?> type, String manager) {}
 
     /**
      * @param timeout the request timeout
      */
     public ApiClient(KubernetesClient client, KubernetesJson json, Duration timeout) {
-        this(new RequestSender(client, json.mapper(), timeout), json, new Reachability());
+        this(
+                new RequestSender(client, json.mapper(), timeout),
+                json,
+                new Reachability(),
+                new ConcurrentHashMap<>(),
+                null);
     }
 
-    private ApiClient(RequestSender requests, KubernetesJson json, Reachability reachability) {
+    private ApiClient(
+            RequestSender requests,
+            KubernetesJson json,
+            Reachability reachability,
+            Map<CacheId, EchoDecoder<?>> echoDecoders,
+            @Nullable String cacheManager) {
         this.requests = requests;
         this.json = json;
         this.applied = new AppliedFields(json.mapper());
         this.reachability = reachability;
+        this.echoDecoders = echoDecoders;
+        this.cacheManager = cacheManager;
     }
 
     /** Returns a copy that sends its requests with another client. */
     public ApiClient through(KubernetesClient other) {
-        return new ApiClient(requests.through(other), json, reachability);
+        return new ApiClient(requests.through(other), json, reachability, echoDecoders, cacheManager);
     }
 
     /** Returns the namespace of the pod or of the kubeconfig's context. */
@@ -76,7 +95,15 @@ public final class ApiClient {
 
     /** Returns a copy that sends only its reads to the API server. */
     public ApiClient writingTo(WriteHandler handler) {
-        return new ApiClient(requests.writingTo(handler), json, reachability);
+        return new ApiClient(requests.writingTo(handler), json, reachability, echoDecoders, cacheManager);
+    }
+
+    /**
+     * Returns a copy for the caches that track this field manager's applied fields, and for writes to their objects. The
+     * response to a patch and its watch event {@linkplain EchoDecoder may be one instance}, which must not be modified.
+     */
+    public ApiClient forCaches(String manager) {
+        return new ApiClient(requests, json, reachability, echoDecoders, manager);
     }
 
     /** The mode of a server-side apply. */
@@ -92,6 +119,10 @@ public final class ApiClient {
 
     public JsonNode valueTree(@Nullable Object value) {
         return json.mapper().valueToTree(value);
+    }
+
+    <T> T copy(T object, Class<T> type) {
+        return json.mapper().convertValue(object, type);
     }
 
     /** Deserializes a JSON tree. */
@@ -124,7 +155,23 @@ public final class ApiClient {
     }
 
     private <T extends HasMetadata> T patch(String path, String contentType, ObjectNode body, Kind<T> kind) {
-        return requests.parsed("PATCH", path, requests.tell("PATCH", path, contentType, body), decoding(kind));
+        EchoDecoder<T> echoes = echoDecoder(kind.type());
+        RequestSender.Reading<T> reading =
+                echoes == null ? decoding(kind) : response -> echoes.decode(response, 0, response.length);
+        Supplier<T> request =
+                () -> requests.parsed("PATCH", path, requests.tell("PATCH", path, contentType, body), reading);
+        return echoes == null ? request.get() : echoes.write(request);
+    }
+
+    @SuppressWarnings("unchecked")
+    private <T extends HasMetadata> @Nullable EchoDecoder<T> echoDecoder(Class<T> type) {
+        if (cacheManager == null) {
+            return null;
+        }
+        return (EchoDecoder<T>) echoDecoders.computeIfAbsent(
+                new CacheId(type, cacheManager),
+                id -> new EchoDecoder<T>((source, offset, length) ->
+                        observed(decoder(type).decodeForCache(source, offset, length), id.manager())));
     }
 
     private <T extends HasMetadata> RequestSender.Reading<T> decoding(Kind<T> kind) {
@@ -304,7 +351,8 @@ public final class ApiClient {
     public <T extends HasMetadata> WatchStream<T> watch(String path, Class<T> type, String revision, Duration time) {
         String query = "watch=true&allowWatchBookmarks=true&resourceVersion=%s&timeoutSeconds=%d"
                 .formatted(encoded(revision), time.toSeconds());
-        return new WatchStream<>(requests.stream(with(path, query), form(type, ""), time), json.mapper(), type);
+        return new WatchStream<>(
+                requests.stream(with(path, query), form(type, ""), time), json.mapper(), type, echoDecoder(type));
     }
 
     private static String form(Class<?> type, String suffix) {

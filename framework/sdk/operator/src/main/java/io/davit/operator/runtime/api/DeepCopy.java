@@ -18,7 +18,7 @@ public final class DeepCopy {
         }
         T copy;
         try {
-            copy = api.value(api.tree(object), Kind.of(object).type());
+            copy = api.copy(object, Kind.of(object).type());
         } catch (IllegalArgumentException asymmetric) {
             return object;
         }

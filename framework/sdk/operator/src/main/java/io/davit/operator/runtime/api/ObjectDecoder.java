@@ -95,6 +95,15 @@ final class ObjectDecoder<T extends HasMetadata> {
         }
     }
 
+    /** Like {@link #decode}, but skips {@link UpdatedFields}. */
+    T decodeForCache(byte[] source, int offset, int length) throws IOException {
+        try {
+            return UpdatedFields.skippedBy(json.readerFor(type)).readValue(source, offset, length);
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            return decode(source, offset, length);
+        }
+    }
+
     private T placeholder(ObjectNode tree, Throwable failure) throws IOException {
         JsonNode metadata = tree.path("metadata");
         String namespace =

@@ -13,8 +13,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * A stream of watch events.
@@ -62,18 +68,28 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
         T read() throws IOException;
     }
 
+    /** How API servers start and end the line of an added or changed object. */
+    private static final List<byte[]> PREFIXES = Stream.of("ADDED", "MODIFIED")
+            .map(type -> ("{\"type\":\"" + type + "\",\"object\":").getBytes(StandardCharsets.UTF_8))
+            .toList();
+
+    private static final byte[] SUFFIX = {'}', '\n'};
+
     private final InputStream source;
     private final LineReader lines;
     private final ObjectMapper json;
-    private final ObjectReader objects;
+    private final Supplier<ObjectReader> objects;
+    private final @Nullable EchoDecoder<T> echoes;
     private final ObjectDecoder<T> decoder;
     private boolean cut;
 
-    WatchStream(InputStream source, ObjectMapper json, Class<T> kind) {
+    WatchStream(InputStream source, ObjectMapper json, Class<T> kind, @Nullable EchoDecoder<T> echoes) {
         this.source = source;
         this.lines = new LineReader(source);
         this.json = json;
-        this.objects = UpdatedFields.skippedBy(json.readerFor(kind));
+        this.echoes = echoes;
+        // Creating a reader introspects the class, which an idle watch never needs.
+        this.objects = SingletonSupplier.of(() -> UpdatedFields.skippedBy(json.readerFor(kind)));
         this.decoder = new ObjectDecoder<>(json, kind);
     }
 
@@ -107,7 +123,8 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
 
     private @Nullable Event<T> decode(byte[] line) {
         try (JsonParser from = json.createParser(line)) {
-            return event(from, line, () -> objects.readValue(from));
+            Event<T> echo = echoes != null && echoes.isExpecting() ? decodeEcho(line, echoes) : null;
+            return echo != null ? echo : event(from, line, () -> objects.get().readValue(from));
         } catch (IOException | RuntimeException | StackOverflowError first) {
             try (JsonParser from = ObjectDecoder.parser(line, line.length)) {
                 return event(from, line, () -> decoder.next(from, line));
@@ -115,6 +132,21 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
                 throw new UncheckedIOException("the server sent a malformed watch event", e);
             }
         }
+    }
+
+    /** Finds the object without parsing the line. Returns null for any other type of event or format. */
+    private @Nullable Event<T> decodeEcho(byte[] line, EchoDecoder<T> shared) throws IOException {
+        int end = line.length - SUFFIX.length;
+        for (byte[] prefix : PREFIXES) {
+            int start = prefix.length;
+            if (start < end
+                    && Arrays.equals(line, 0, start, prefix, 0, start)
+                    && Arrays.equals(line, end, line.length, SUFFIX, 0, SUFFIX.length)) {
+                return new Present<>(
+                        shared.decode(line, start, end - start), ByteBuffer.wrap(line, start, end - start));
+            }
+        }
+        return null;
     }
 
     /** Reads the fields in the order in which every API server writes them: first the type, then the object. Null for a blank line. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record Manifest(ObjectNode tree, long digest) {
 
     static Manifest of(ObjectNode tree) {
-        ObjectNode fields = tree.deepCopy();
+        ObjectNode fields = copyWithMetadata(tree);
         fields.remove("apiVersion");
         fields.remove("kind");
         ObjectNode metadata = (ObjectNode) fields.get("metadata");
@@ -36,16 +36,23 @@ record Manifest(ObjectNode tree, long digest) {
      * resourceVersion}.
      */
     ObjectNode onlyIf(String resourceVersion) {
-        ObjectNode guarded = tree.deepCopy();
+        ObjectNode guarded = copyWithMetadata(tree);
         ((ObjectNode) guarded.get("metadata")).put("resourceVersion", resourceVersion);
         return guarded;
     }
 
     /** Returns the body with a UID precondition: the API server rejects it if the object was deleted or replaced. */
     ObjectNode onlyFor(HasMetadata present) {
-        ObjectNode guarded = tree.deepCopy();
+        ObjectNode guarded = copyWithMetadata(tree);
         guarded.withObjectProperty("metadata").put("uid", present.getMetadata().getUid());
         return guarded;
+    }
+
+    /** Copies the top level and that of the metadata, and shares the rest. */
+    private static ObjectNode copyWithMetadata(ObjectNode tree) {
+        ObjectNode copy = tree.objectNode().setAll(tree);
+        copy.putObject("metadata").setAll((ObjectNode) tree.get("metadata"));
+        return copy;
     }
 
     private static @Nullable String text(JsonNode object, String field) {

@@ -6,6 +6,8 @@ import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.runtime.api.Unreadable;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -149,6 +151,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public List<T> find(String index, String indexKey) {
         Map<Key, T> found = new HashMap<>();
         sharedInformer.find(index(index).id(), indexKey, object -> found.put(Key.of(object), object));
@@ -156,11 +159,13 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         if (found.isEmpty()) {
             return List.of();
         }
-        return found.entrySet().stream()
-                .flatMap(each -> recent.newest(each.getKey(), each.getValue()).stream())
-                .filter(object -> matches(index, indexKey, object))
-                .sorted(BY_NAME)
-                .toList();
+        List<T> matching = new ArrayList<>(found.size());
+        // Only a write since the lookup can have other index keys.
+        found.forEach((key, indexed) -> recent.newest(key, indexed)
+                .filter(newest -> newest == indexed || matches(index, indexKey, newest))
+                .ifPresent(matching::add));
+        matching.sort(BY_NAME);
+        return Collections.unmodifiableList(matching);
     }
 
     /** Returns the objects with these labels, sorted by namespace and name. A null namespace means all namespaces. */

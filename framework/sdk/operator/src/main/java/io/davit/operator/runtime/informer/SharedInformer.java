@@ -43,7 +43,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
         namespaces.forEach(namespace -> reflectors.put(
                 namespace,
                 new Reflector<>(
-                        api,
+                        api.forCaches(scope.manager()),
                         scope.path(namespace),
                         scope.kind().type(),
                         filter,

@@ -94,10 +94,10 @@ record OperatorContext<P extends HasMetadata>(
                 metadata,
                 api,
                 ownership,
-                new Applier(api, metadata, ownership),
+                new Applier(api.forCaches(metadata.operator()), metadata, ownership),
                 new PartialApplier(api, plan.name()),
                 new StatusWriter<>(
-                        api,
+                        api.forCaches(""),
                         kind,
                         plan.name(),
                         ownership::claimStatus,

@@ -1,0 +1,50 @@
+package io.davit.operator.runtime.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.junit.jupiter.api.Test;
+
+class EchoDecoderTest {
+
+    private final EchoDecoder<String> echoes =
+            new EchoDecoder<>((source, offset, length) -> new String(source, offset, length, UTF_8));
+
+    private String decode(String json) {
+        try {
+            return echoes.decode(json.getBytes(UTF_8), 0, json.length());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void reusesTheResponseOnlyForAnIdenticalEvent() {
+        String response = echoes.write(() -> decode("[1]\n"));
+
+        assertThat(decode("[2]")).isEqualTo("[2]");
+        assertThat(decode("[1]")).isSameAs(response);
+        assertThat(echoes.isExpecting()).isFalse();
+    }
+
+    @Test
+    void reusesAnEventThatOvertakesTheResponse() {
+        echoes.write(() -> {
+            String event = decode("[1]");
+            assertThat(decode("[1]\n")).isSameAs(event);
+            return event;
+        });
+
+        assertThat(echoes.isExpecting()).isFalse();
+    }
+
+    @Test
+    void evictsResponsesWithoutAnEvent() {
+        String response = echoes.write(() -> decode("[1]"));
+        echoes.write(() -> decode("1".repeat(EchoDecoder.MAX_BYTES)));
+
+        assertThat(decode("[1]")).isNotSameAs(response);
+    }
+}
