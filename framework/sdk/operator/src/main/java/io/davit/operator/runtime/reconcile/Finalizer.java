@@ -80,7 +80,7 @@ final class Finalizer {
         try {
             return api.merge(Kind.of(resource), meta, patch, manager);
         } catch (KubernetesClientException e) {
-            if (e.getCode() == 409) {
+            if (e.getCode() == 404 || e.getCode() == 409) {
                 throw new StaleObjectException(Kind.describe(resource));
             }
             throw e;

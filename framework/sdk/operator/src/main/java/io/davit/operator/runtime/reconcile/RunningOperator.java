@@ -362,7 +362,10 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     private void finish(Key key, P resource, ReconcileResult<P> done, String trigger, Instant began) {
         if (done.written() != null) {
             operator.resources().wrote(done.written());
-            if (EventMapper.matters(new ObjectChange<>(resource, done.written()))) {
+            // Removing the last finalizer deletes the resource, but the cache has it until the watch reports that.
+            boolean released = done.written().isMarkedForDeletion()
+                    && done.written().getFinalizers().isEmpty();
+            if (!released && EventMapper.matters(new ObjectChange<>(resource, done.written()))) {
                 // The response includes another client's change, which the informer will later suppress as already
                 // seen.
                 wake(key, operator.kind().name() + " changed");
