@@ -68,6 +68,11 @@ final class RecentWrites<T extends HasMetadata> {
         deleted.remove(key);
         last.put(key, revision(object));
         written.put(object);
+        // If the watch overtook the response, no event will remove the record, because the object may be deleted.
+        if (!underway.containsKey(key) && reported.applyAsLong(key) >= revision(object)) {
+            last.remove(key, revision(object));
+            written.removeIf(key, mine -> revision(mine) == revision(object));
+        }
     }
 
     void deleted(HasMetadata object) {
@@ -81,6 +86,11 @@ final class RecentWrites<T extends HasMetadata> {
         written.remove(key);
         deleted.remove(key);
         last.remove(key);
+    }
+
+    /** Returns whether no write or deletion is recorded. */
+    boolean isEmpty() {
+        return last.isEmpty() && deleted.isEmpty() && written.size() == 0;
     }
 
     /** Cancels the record of a deletion that did not happen. */
