@@ -22,7 +22,7 @@
   value: {{ join "," . | quote }}
 {{- end }}
 - name: DAVIT_BACKUP_DATAMOVER_PODTEMPLATE
-  value: {{ omit $mover "image" "resources" "restic" "port" "parallelism" | toJson | quote }}
+  value: {{ omit $mover "image" "resources" "restic" "port" "networkPolicyNamespaces" "parallelism" | toJson | quote }}
 {{- if dig "restic" true $mover }}
 - name: DAVIT_BACKUP_DATAMOVER_SERVERADDRESS
   valueFrom:

@@ -38,7 +38,7 @@ class RestrictedClusterIT {
                 mkdir -p buckets/backups
                 openssl req -x509 -newkey rsa:2048 -nodes -keyout s3.key -out s3.crt -subj /CN=s3 -addext subjectAltName=IP:%2$s
                 ROOT_ACCESS_KEY=example ROOT_SECRET_KEY=example-secret \\
-                  setsid versitygw --port %2$s:7443 --cert s3.crt --key s3.key --quiet posix "$PWD/buckets" >s3.log 2>&1 &
+                  setsid versitygw --port %2$s:7443 --cert "$PWD/s3.crt" --key "$PWD/s3.key" --quiet posix "$PWD/buckets" >s3.log 2>&1 &
                 command -v tinyproxy
                 setsid tinyproxy -d -c %3$s >proxy.log 2>&1 &
                 kubectl create configmap private-ca --namespace davit --from-file ca-bundle.crt=s3.crt
