@@ -10,7 +10,8 @@ public final class Await {
     private Await() {}
 
     /**
-     * Polls on the calling thread, first without delay and then every 20 ms. An exception from the condition fails the wait; an uncaught exception in
+     * Polls on the calling thread, first without delay and then at intervals that grow to 100 ms, because most conditions send a request.
+     * An exception from the condition fails the wait; an uncaught exception in
      * another thread, which fault injection causes on purpose, does not.
      */
     public static ConditionFactory atMost(Duration timeout) {
@@ -18,7 +19,7 @@ public final class Await {
                 .atMost(timeout)
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(20))
+                .pollInterval((count, previous) -> Duration.ofMillis(Math.min(10L * count, 100)))
                 .dontCatchUncaughtExceptions();
     }
 }
