@@ -88,7 +88,7 @@ enum Room {
 
     Room(String packageName, Room... below) {
         this.packageName = packageName;
-        this.below = Set.of(below);
+        this.below = Stream.of(below).flatMap(Room::reachable).collect(Collectors.toUnmodifiableSet());
     }
 
     /** The room a package belongs to: the one with the longest matching name. */
@@ -96,14 +96,15 @@ enum Room {
         if (OPERATOR_API.contains(packageName)) {
             return Optional.of(OPERATOR);
         }
+        String prefix = packageName + ".";
         return Arrays.stream(values())
-                .filter(room -> packageName.equals(room.packageName) || packageName.startsWith(room.packageName + "."))
+                .filter(room -> prefix.startsWith(room.packageName) && prefix.charAt(room.packageName.length()) == '.')
                 .max(Comparator.comparingInt(room -> room.packageName.length()));
     }
 
     /** Whether this room may import the other: itself, or anything below. */
     boolean mayImport(Room other) {
-        return reachable().collect(Collectors.toSet()).contains(other);
+        return other == this || below.contains(other);
     }
 
     /** Whether it is in the half of the clients, which knows no server: annotations, generator, operators. */
@@ -136,6 +137,6 @@ enum Room {
     }
 
     private Stream<Room> reachable() {
-        return Stream.concat(Stream.of(this), below.stream().flatMap(Room::reachable));
+        return Stream.concat(Stream.of(this), below.stream());
     }
 }
