@@ -45,7 +45,8 @@ class EtcdTlsTest {
 
     @Test
     void getsInWithACertificate() throws IOException {
-        EtcdTls tls = EtcdTls.of(read("etcd/ca.crt"), read("apiserver-etcd-client.crt"), read("apiserver-etcd-client.key"));
+        EtcdTls tls =
+                EtcdTls.of(read("etcd/ca.crt"), read("apiserver-etcd-client.crt"), read("apiserver-etcd-client.key"));
         try (MemberClient member = MemberClient.at(etcd.url(), tls)) {
             assertThat(member.status().isLeader()).isTrue();
         }
