@@ -11,6 +11,9 @@ public record Guide(String page, String text) {
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```");
 
+    /** A fenced code block. */
+    public record Block(String language, String text) {}
+
     public static Guide page(String page) throws IOException {
         return new Guide(
                 page, Files.readString(Checkout.ROOT.resolve("src-docs/guide").resolve(page)));
@@ -36,6 +39,19 @@ public record Guide(String page, String text) {
         return first(blocks("yaml"), part);
     }
 
+    /** Returns the part of the page under a second-level heading. */
+    public Guide section(String heading) {
+        return new Guide(page, first(Stream.of(text.split("(?m)^(?=## )", -1)), "## " + heading + "\n"));
+    }
+
+    /** Returns all code blocks, in order. */
+    public List<Block> blocks() {
+        return BLOCK.matcher(text)
+                .results()
+                .map(block -> new Block(block.group(1), block.group(2)))
+                .toList();
+    }
+
     private String first(Stream<String> candidates, String part) {
         return candidates
                 .filter(each -> each.contains(part))
@@ -44,9 +60,8 @@ public record Guide(String page, String text) {
     }
 
     private Stream<String> blocks(String language) {
-        return BLOCK.matcher(text)
-                .results()
-                .filter(block -> block.group(1).equals(language))
-                .map(block -> block.group(2));
+        return blocks().stream()
+                .filter(block -> block.language().equals(language))
+                .map(Block::text);
     }
 }
