@@ -41,6 +41,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Gradle would otherwise select Jib's version, which uses sun.misc.Unsafe. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
